@@ -3,10 +3,8 @@ package turtlelab.labctl.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.HelpCommand;
 import picocli.CommandLine.ParameterException;
 import turtlelab.ctl.EtcdctlMain;
 import turtlelab.ctl.setting.AddGuard;
@@ -17,42 +15,11 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 import turtlelab.join.srv.OwnNameServer;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.labctl.cli.auto.AutoCommand;
-import turtlelab.labctl.cli.certs.CertsCommand;
-import turtlelab.labctl.cli.compare.CompareCommand;
-import turtlelab.labctl.cli.discovery.DiscoveryCommand;
-import turtlelab.labctl.cli.dns.DnsClusterCommand;
-import turtlelab.labctl.cli.dns.DnsCommand;
-import turtlelab.labctl.cli.fault.CheckCommand;
-import turtlelab.labctl.cli.fault.FaultCommand;
-import turtlelab.labctl.cli.fault.KillCommand;
-import turtlelab.labctl.cli.fault.PauseCommand;
-import turtlelab.labctl.cli.fault.ResumeCommand;
-import turtlelab.labctl.cli.install.CompletionCommand;
-import turtlelab.labctl.cli.install.InstallCommand;
-import turtlelab.labctl.cli.install.UninstallCommand;
-import turtlelab.labctl.cli.join.JoinCommand;
-import turtlelab.labctl.cli.join.QuorumCommand;
-import turtlelab.labctl.cli.join.WhatIfCommand;
 import turtlelab.labctl.cli.open.ClientVariables;
 import turtlelab.labctl.cli.open.Complaint;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.Session;
-import turtlelab.labctl.cli.verb.AddCommand;
-import turtlelab.labctl.cli.verb.ConfigCommand;
-import turtlelab.labctl.cli.verb.DoctorCommand;
-import turtlelab.labctl.cli.verb.DownCommand;
-import turtlelab.labctl.cli.verb.ExecCommand;
-import turtlelab.labctl.cli.verb.InitCommand;
-import turtlelab.labctl.cli.verb.LabsCommand;
-import turtlelab.labctl.cli.verb.LogsCommand;
-import turtlelab.labctl.cli.verb.ReplaceCommand;
-import turtlelab.labctl.cli.verb.RestartCommand;
-import turtlelab.labctl.cli.verb.StartCommand;
-import turtlelab.labctl.cli.verb.StatusCommand;
-import turtlelab.labctl.cli.verb.StopCommand;
-import turtlelab.labctl.cli.verb.UpCommand;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lab.roster.Roster;
@@ -68,43 +35,6 @@ import turtlelab.labctl.render.TextWriter;
             "A turtle is one node of it: it runs turtled, which speaks etcd's API, or etcd."
         },
         synopsisSubcommandLabel = "VERB",
-        subcommands = {
-            UpCommand.class,
-            StartCommand.class,
-            StopCommand.class,
-            RestartCommand.class,
-            DownCommand.class,
-            InitCommand.class,
-            StatusCommand.class,
-            LabsCommand.class,
-            KillCommand.class,
-            PauseCommand.class,
-            ResumeCommand.class,
-            FaultCommand.class,
-            CheckCommand.class,
-            CertsCommand.class,
-            ExecCommand.class,
-            LogsCommand.class,
-            ConfigCommand.class,
-            DoctorCommand.class,
-            AddCommand.class,
-            ReplaceCommand.class,
-            CompareCommand.class,
-            QuorumCommand.class,
-            WhatIfCommand.class,
-            JoinCommand.class,
-            DiscoveryCommand.class,
-            DnsCommand.class,
-            DnsClusterCommand.class,
-            AutoCommand.class,
-            BenchCommand.class,
-            CtlCommand.class,
-            InstallCommand.class,
-            UninstallCommand.class,
-            CompletionCommand.class,
-            VersionCommand.class,
-            HelpCommand.class,
-        },
         footer = {
             "%nBegin with `labctl up`; `labctl help VERB` explains a verb.",
             "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race,"
@@ -127,7 +57,7 @@ public final class Labctl implements Session.Source {
         OwnNameServer.rememberNothing();
         useOwnNameServer(System.getenv().getOrDefault(NAME_SERVER, ""));
         useOwnName(speaksEtcdctl() || isCtl(words));
-        System.exit(new Labctl(ofProcess()).run(words));
+        System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(words));
     }
 
     private static boolean isCtl(String... words) {
@@ -160,26 +90,21 @@ public final class Labctl implements Session.Source {
     }
 
     private static OwnName ownName() {
-        var verbs =
-                Stream.of(Labctl.class.getAnnotationsByType(Command.class))
-                        .flatMap(it -> Stream.of(it.subcommands()))
-                        .flatMap(it -> Stream.of(it.getAnnotationsByType(Command.class)));
-        return OwnName.of(
-                System.getProperty("labctl.called", "labctl"), verbs.map(Command::name).toList());
+        return OwnName.of(System.getProperty("labctl.called", "labctl"), Verbs.names());
     }
 
     private static boolean speaksEtcdctl() {
         return "etcdctl".equals(System.getProperty("labctl.personality"));
     }
 
-    private static Session ofProcess() {
+    /** A run on this process's streams and this machine's programs. */
+    public static Session session(Map<String, String> environment, Path folder) {
         var streams = Streams.ofProcess();
-        var environment = System.getenv();
         return new Session(
                 streams,
                 Terminal.of(streams, environment),
                 environment,
-                Path.of("").toAbsolutePath(),
+                folder,
                 Drivers::open,
                 new LiveLab.Surroundings(
                         Programs.ofThisMachine(environment),
@@ -214,7 +139,7 @@ public final class Labctl implements Session.Source {
         if (words.length > 0 && words[0].equals(CtlCommand.NAME)) {
             return ctl(List.of(words).subList(1, words.length));
         }
-        var line = commandLine();
+        var line = commandLine(Verbs.neededBy(words));
         return line.execute(words.length == 0 ? new String[] {"help"} : VerbFirst.of(line, words));
     }
 
@@ -248,8 +173,9 @@ public final class Labctl implements Session.Source {
                 TlsFiles.NONE);
     }
 
-    private CommandLine commandLine() {
+    private CommandLine commandLine(List<Class<?>> verbs) {
         var line = new CommandLine(this);
+        verbs.forEach(line::addSubcommand);
         var streams = session.streams();
         line.setOut(TextWriter.on(streams.out()));
         line.setErr(TextWriter.on(streams.err()));

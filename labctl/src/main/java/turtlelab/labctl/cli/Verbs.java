@@ -1,0 +1,106 @@
+package turtlelab.labctl.cli;
+
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import turtlelab.labctl.cli.auto.AutoCommand;
+import turtlelab.labctl.cli.certs.CertsCommand;
+import turtlelab.labctl.cli.compare.CompareCommand;
+import turtlelab.labctl.cli.discovery.DiscoveryCommand;
+import turtlelab.labctl.cli.dns.DnsClusterCommand;
+import turtlelab.labctl.cli.dns.DnsCommand;
+import turtlelab.labctl.cli.fault.CheckCommand;
+import turtlelab.labctl.cli.fault.FaultCommand;
+import turtlelab.labctl.cli.fault.KillCommand;
+import turtlelab.labctl.cli.fault.PauseCommand;
+import turtlelab.labctl.cli.fault.ResumeCommand;
+import turtlelab.labctl.cli.install.CompletionCommand;
+import turtlelab.labctl.cli.install.InstallCommand;
+import turtlelab.labctl.cli.install.UninstallCommand;
+import turtlelab.labctl.cli.join.JoinCommand;
+import turtlelab.labctl.cli.join.QuorumCommand;
+import turtlelab.labctl.cli.join.WhatIfCommand;
+import turtlelab.labctl.cli.verb.AddCommand;
+import turtlelab.labctl.cli.verb.ConfigCommand;
+import turtlelab.labctl.cli.verb.DoctorCommand;
+import turtlelab.labctl.cli.verb.DownCommand;
+import turtlelab.labctl.cli.verb.ExecCommand;
+import turtlelab.labctl.cli.verb.InitCommand;
+import turtlelab.labctl.cli.verb.LabsCommand;
+import turtlelab.labctl.cli.verb.LogsCommand;
+import turtlelab.labctl.cli.verb.ReplaceCommand;
+import turtlelab.labctl.cli.verb.RestartCommand;
+import turtlelab.labctl.cli.verb.StartCommand;
+import turtlelab.labctl.cli.verb.StatusCommand;
+import turtlelab.labctl.cli.verb.StopCommand;
+import turtlelab.labctl.cli.verb.UpCommand;
+
+/** The verbs of labctl. */
+final class Verbs {
+
+    /** In the order of the help. */
+    private static final List<Class<?>> ALL =
+            List.of(
+                    UpCommand.class,
+                    StartCommand.class,
+                    StopCommand.class,
+                    RestartCommand.class,
+                    DownCommand.class,
+                    InitCommand.class,
+                    StatusCommand.class,
+                    LabsCommand.class,
+                    KillCommand.class,
+                    PauseCommand.class,
+                    ResumeCommand.class,
+                    FaultCommand.class,
+                    CheckCommand.class,
+                    CertsCommand.class,
+                    ExecCommand.class,
+                    LogsCommand.class,
+                    ConfigCommand.class,
+                    DoctorCommand.class,
+                    AddCommand.class,
+                    ReplaceCommand.class,
+                    CompareCommand.class,
+                    QuorumCommand.class,
+                    WhatIfCommand.class,
+                    JoinCommand.class,
+                    DiscoveryCommand.class,
+                    DnsCommand.class,
+                    DnsClusterCommand.class,
+                    AutoCommand.class,
+                    BenchCommand.class,
+                    CtlCommand.class,
+                    InstallCommand.class,
+                    UninstallCommand.class,
+                    CompletionCommand.class,
+                    VersionCommand.class,
+                    HelpCommand.class);
+
+    private static final List<Class<?>> ABOUT_ALL =
+            List.of(HelpCommand.class, CompletionCommand.class, InstallCommand.class);
+
+    private Verbs() {}
+
+    static List<String> names() {
+        return ALL.stream().map(Verbs::name).toList();
+    }
+
+    /**
+     * Those that a command line needs: usually only the one that it begins with. Reading the
+     * options of all verbs takes longer than most commands do.
+     */
+    static List<Class<?>> neededBy(String... words) {
+        return ALL.stream()
+                .filter(verb -> words.length > 0 && name(verb).equals(words[0]))
+                .filter(verb -> !ABOUT_ALL.contains(verb))
+                .findFirst()
+                .map(List::<Class<?>>of)
+                .orElse(ALL);
+    }
+
+    private static String name(Class<?> verb) {
+        return Objects.requireNonNull(verb.getAnnotation(Command.class)).name();
+    }
+}
