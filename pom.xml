@@ -385,6 +385,7 @@
               <configuration>
                 <outputDirectory>${project.build.directory}/lib</outputDirectory>
                 <includeScope>runtime</includeScope>
+                <excludeGroupIds>org.bouncycastle</excludeGroupIds>
               </configuration>
             </execution>
           </executions>
@@ -586,6 +587,47 @@
                 <configuration>
                   <target>
                     <echo level="warning">Skipped: Spotless (Maven runs on Java ${java.version}; formatting needs 25, which ./mvnw picks where there is one)</echo>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Bouncy Castle goes into a program's target/lib without its signatures: Java keeps
+         classes of signed jars out of the AOT cache, and hashes a list of 6,000 files at each start.
+         The cache is valid for one modification time of the jar, so that time is fixed. -->
+    <profile>
+      <id>program</id>
+      <activation>
+        <file>
+          <exists>${basedir}/bin</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>unsigned</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <property name="jar" value="target/lib/bouncycastle-${bouncycastle.version}.jar"/>
+                    <property name="wanted" value="org/** META-INF/LICENSE*"/>
+                    <mkdir dir="target/lib"/>
+                    <zip destfile="${jar}" level="1" filesonly="true" duplicate="preserve">
+                      <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="${wanted}"/>
+                      <zipfileset src="${org.bouncycastle:bcutil-jdk18on:jar}" includes="${wanted}"/>
+                      <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" includes="${wanted}"/>
+                    </zip>
+                    <touch file="${jar}" millis="1000000000000"/>
                   </target>
                 </configuration>
               </execution>
