@@ -11,6 +11,7 @@ class ArchitectureTest implements TopDown {
     private static final Layers LAYERS =
             Layers.of(
                     "turtlelab.labctl.",
+                    List.of("rehearsal"),
                     List.of("cli"),
                     List.of("bench", "check", "compare", "doctor", "install", "quorum"),
                     List.of("dns", "discovery", "join", "auto"),
@@ -27,7 +28,8 @@ class ArchitectureTest implements TopDown {
     }
 
     @Test
-    void onlyTheBenchKnowsEtcdsMessages() {
-        LAYERS.only(List.of("bench"), "io.etcd..", "io.grpc..").check(LAYERS.classes());
+    void onlyBenchAndRehearsalSpeakGrpc() {
+        LAYERS.only(List.of("bench", "rehearsal"), "io.etcd..", "io.grpc..")
+                .check(LAYERS.classes());
     }
 }

@@ -1,0 +1,52 @@
+package turtlelab.labctl.rehearsal;
+
+import com.google.protobuf.Empty;
+import io.grpc.HandlerRegistry;
+import io.grpc.MethodDescriptor;
+import io.grpc.Server;
+import io.grpc.ServerMethodDefinition;
+import io.grpc.netty.NettyServerBuilder;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ServerCalls;
+import io.grpc.stub.StreamObserver;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** Answers every unary call with no bytes, which is a valid message of any type. */
+record GrpcStandIn(Server server) implements AutoCloseable {
+    private static final String HOST = "127.0.0.1";
+
+    static GrpcStandIn start() throws IOException {
+        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0));
+        return new GrpcStandIn(builder.fallbackHandlerRegistry(new AnyCall()).build().start());
+    }
+
+    String url() {
+        return "http://%s:%d".formatted(HOST, server.getPort());
+    }
+
+    @Override
+    public void close() throws InterruptedException {
+        server.shutdownNow().awaitTermination(5, TimeUnit.SECONDS);
+    }
+
+    private static final class AnyCall extends HandlerRegistry {
+        @Override
+        public ServerMethodDefinition<?, ?> lookupMethod(String name, @Nullable String authority) {
+            var empty = ProtoUtils.marshaller(Empty.getDefaultInstance());
+            var method =
+                    MethodDescriptor.newBuilder(empty, empty)
+                            .setType(MethodDescriptor.MethodType.UNARY)
+                            .setFullMethodName(name);
+            return ServerMethodDefinition.create(
+                    method.build(), ServerCalls.asyncUnaryCall((_, answers) -> answer(answers)));
+        }
+
+        private static void answer(StreamObserver<Empty> answers) {
+            answers.onNext(Empty.getDefaultInstance());
+            answers.onCompleted();
+        }
+    }
+}

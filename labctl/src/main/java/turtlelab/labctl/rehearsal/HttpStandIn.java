@@ -1,0 +1,98 @@
+package turtlelab.labctl.rehearsal;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Locale;
+import javax.net.ServerSocketFactory;
+import turtlelab.join.tls.Mint;
+import turtlelab.join.tls.Tls;
+import turtlelab.join.tls.TlsFiles;
+
+/** Gives one answer to every HTTP request; it has the fields that each caller looks for. */
+record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoCloseable {
+    private static final String HOST = "127.0.0.1";
+    private static final int PATIENCE_MILLIS = 60_000;
+    private static final int MOST_CLIENTS = 100;
+    private static final String LENGTH = "content-length:";
+    private static final String BODY =
+            """
+            {"health":"true","members":[{"id":"1"}],"action":"set","node":{"key":"/k","value":"v"}}
+            """;
+    private static final String ANSWER =
+            "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s".formatted(BODY.length(), BODY);
+
+    static HttpStandIn plain() throws IOException {
+        return start(ServerSocketFactory.getDefault(), "http", Tls.NONE);
+    }
+
+    /** With a certificate that is written to this folder, and serves both ends. */
+    static HttpStandIn secured(Path folder) throws IOException {
+        var end = Instant.now().plus(Duration.ofDays(1));
+        var certificate = folder.resolve("stand-in.crt");
+        var key = folder.resolve("stand-in.key");
+        Mint.selfSigned(new Mint.Order("rehearsal", "node", List.of(HOST), end))
+                .write(certificate, key);
+        var tls = new TlsFiles("" + certificate, "" + key, "" + certificate).read();
+        return start(tls.context().getServerSocketFactory(), "https", tls);
+    }
+
+    private static HttpStandIn start(ServerSocketFactory sockets, String scheme, Tls tls)
+            throws IOException {
+        var socket = sockets.createServerSocket(0, 0, InetAddress.ofLiteral(HOST));
+        var standIn = new HttpStandIn(socket, scheme, tls);
+        Thread.ofPlatform().daemon().name("stand-in").start(standIn::accept);
+        return standIn;
+    }
+
+    String url() {
+        return "%s://%s:%d".formatted(scheme, HOST, socket.getLocalPort());
+    }
+
+    private void accept() {
+        try {
+            for (int i = 0; i < MOST_CLIENTS; i++) {
+                var client = socket.accept();
+                Thread.ofPlatform().daemon().name("stand-in-" + i).start(() -> serve(client));
+            }
+        } catch (IOException _) { // the socket was closed
+        }
+    }
+
+    private static void serve(Socket client) {
+        try (client) {
+            client.setSoTimeout(PATIENCE_MILLIS);
+            var in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));
+            while (in.readLine() != null) {
+                var _ = in.skip(bodyLength(in));
+                client.getOutputStream().write(ANSWER.getBytes(UTF_8));
+            }
+        } catch (IOException _) { // the caller reports a missing answer
+        }
+    }
+
+    /** Reads the headers of a request. */
+    private static long bodyLength(BufferedReader in) throws IOException {
+        long length = 0;
+        for (var line = in.readLine(); line != null && !line.isEmpty(); line = in.readLine()) {
+            if (line.toLowerCase(Locale.ROOT).startsWith(LENGTH)) {
+                length = Long.parseLong(line.substring(LENGTH.length()).strip());
+            }
+        }
+        return length;
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+    }
+}
