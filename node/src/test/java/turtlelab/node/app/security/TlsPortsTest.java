@@ -4,9 +4,11 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.sun.management.UnixOperatingSystemMXBean;
 import io.etcd.jetcd.api.KVGrpc;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.lang.management.ManagementFactory;
 import java.net.Socket;
 import java.net.SocketException;
 import java.net.SocketTimeoutException;
@@ -201,13 +203,16 @@ class TlsPortsTest {
     @DisplayName("CVE-2026-73500, GHSA-6vch-q96h-7gc3")
     void tenThousandWhoNeverEndTheirHandshakeAreSentAwayAndOthersServed() throws Exception {
         var waiting = new ArrayDeque<Socket>();
+        var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
+        // All of them, unless this process may not have so many files. The node's are among them.
+        long atOnce = Math.max(1500, system.getMaxFileDescriptorCount() - 5000);
         try {
             for (int i = 0; i < 10_000; i++) {
                 var socket = new Socket(node.host(), 2379);
                 waiting.add(socket);
                 socket.getOutputStream().write(new byte[] {0x16, 3, 1}, 0, i % 2 * 3);
-                if (waiting.size() > 1500) {
-                    waiting.remove().close(); // files that any machine lets one process have
+                if (waiting.size() > atOnce) {
+                    waiting.remove().close();
                 }
             }
             assertThat(answers(good.tls(), 2379)).isTrue();

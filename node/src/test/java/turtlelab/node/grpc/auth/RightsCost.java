@@ -1,0 +1,94 @@
+package turtlelab.node.grpc.auth;
+
+import io.grpc.Metadata;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import turtlelab.node.auth.SimpleTokens;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.base.Time;
+import turtlelab.node.grpc.Reply;
+import turtlelab.node.replica.FakeReplica;
+import turtlelab.node.state.Command;
+import turtlelab.node.state.auth.AccountChange;
+import turtlelab.node.state.auth.Asker;
+import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.auth.Permission;
+import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.kv.Operation;
+
+/**
+ * Processor time that rights add to one put in a cluster of three: one member looks up the token,
+ * and each checks the entry. The user has a hundred permissions. {@code .ci/costs} runs it.
+ */
+final class RightsCost {
+    private static final int PUTS = 1_000_000;
+    private static final int ROUNDS = 5;
+    private static final int MEMBERS = 3;
+    private static final int PERMISSIONS = 100;
+
+    private final FakeReplica replica = new FakeReplica();
+    private final SimpleTokens tokens = new SimpleTokens(Duration.ofHours(1), Time.SYSTEM);
+    private final Guard guard = new Guard(replica, Optional.of(tokens));
+
+    private RightsCost() {}
+
+    public static void main(String[] words) {
+        var cost = new RightsCost();
+        cost.addUsers();
+        var headers = cost.logIn();
+        double micros = 0;
+        for (int round = 0; round < ROUNDS; round++) { // the last one counts
+            micros = cost.microsOfAPut(headers);
+        }
+        System.out.printf("rights: add %.2f microseconds to a put%n", micros);
+    }
+
+    private void addUsers() {
+        for (var name : List.of("root", "alice")) {
+            change(new AccountChange.AddUser(name, ""));
+            change(new AccountChange.AddRole(name));
+            change(new AccountChange.GrantRole(name, name));
+        }
+        for (int i = 0; i < PERMISSIONS; i++) {
+            var prefix = new KeyRange(Bytes.utf8("app" + i + "/"), Bytes.utf8("app" + i + "0"));
+            change(new AccountChange.Permit("alice", new Permission(prefix, true, true)));
+        }
+        change(new AccountChange.Enable());
+        if (!replica.state().accounts().enabled()) {
+            throw new IllegalStateException("authentication is off: nothing would be measured");
+        }
+    }
+
+    private void change(AccountChange change) {
+        replica.execute(new Command.ChangeAccounts(change)).join();
+    }
+
+    private Metadata logIn() {
+        var letters = tokens.draw();
+        var alice = new Asker(Asker.Proof.LOGIN, "alice", replica.state().accounts().revision());
+        tokens.learn(new Command.LogIn(SimpleTokens.digest(letters), alice));
+        var headers = new Metadata();
+        headers.put(Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER), letters + ".1");
+        return headers;
+    }
+
+    private double microsOfAPut(Metadata headers) {
+        var put = new Operation.Put(Bytes.utf8("app42/key"), Bytes.EMPTY, 0, false, false, false);
+        long start = Time.SYSTEM.nanos();
+        for (int i = 0; i < PUTS; i++) {
+            guard.call(this::judgeOnEachMember, new Command.Write(put), headers).join();
+        }
+        return (Time.SYSTEM.nanos() - start) / 1e3 / PUTS;
+    }
+
+    private CompletableFuture<Reply<Void>> judgeOnEachMember(Command put, Asker asker) {
+        for (int member = 0; member < MEMBERS; member++) {
+            if (guard.refusal(asker, Demand.of(asker.asks(put))).isPresent()) {
+                throw new IllegalStateException("alice was refused");
+            }
+        }
+        return CompletableFuture.completedFuture(null);
+    }
+}
