@@ -16,11 +16,11 @@ import org.eclipse.jetty.io.SelectorManager;
 import org.eclipse.jetty.io.SocketChannelEndPoint;
 import org.eclipse.jetty.server.AbstractConnector;
 import org.eclipse.jetty.server.HttpConfiguration;
-import org.eclipse.jetty.server.HttpConnectionFactory;
 import org.eclipse.jetty.server.Request;
 import org.eclipse.jetty.server.Server;
 import org.eclipse.jetty.server.internal.HttpConnection;
 import org.eclipse.jetty.util.BufferUtil;
+import org.eclipse.jetty.util.Callback;
 import org.eclipse.jetty.util.VirtualThreads;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.HeapShares;
@@ -37,7 +37,7 @@ final class HandedConnector extends AbstractConnector {
     private final Room heads = new Room(HeapShares.HEADS, 0);
 
     HandedConnector(Server server, HttpConfiguration http) {
-        super(server, null, null, null, 0, new HttpConnectionFactory(http));
+        super(server, null, null, null, 0, new GoFraming.Connections(http));
         this.selection = new Selection(getExecutor());
         addBean(selection, true);
         http.setRequestHeaderSize(LongHead.MOST_BYTES);
@@ -189,6 +189,11 @@ final class HandedConnector extends AbstractConnector {
                 shutdownInput();
             }
             return count;
+        }
+
+        @Override
+        public void write(Callback callback, ByteBuffer... buffers) {
+            super.write(callback, GoFraming.completed(getConnection(), buffers));
         }
 
         @Override

@@ -20,6 +20,9 @@ final class HttpServer {
     private static final int IDLE_MILLIS = 60_000;
     private static final int THREADS = 24;
 
+    /** A redirect repeats the path. Jetty takes all of this for each head above 8 KiB. */
+    private static final int LONGEST_ANSWER_HEAD = 64 * 1024;
+
     private final String name;
     private final Javalin javalin;
     private @Nullable HandedConnector connector;
@@ -88,6 +91,8 @@ final class HttpServer {
         settings.setSendServerVersion(false);
         settings.setSendDateHeader(true);
         settings.setUriCompliance(UriCompliance.UNSAFE);
+        settings.setMaxResponseHeaderSize(LONGEST_ANSWER_HEAD);
+        settings.addCustomizer(new GoManners());
         var made = new HandedConnector(server, settings);
         made.setIdleTimeout(IDLE_MILLIS);
         connector = made;

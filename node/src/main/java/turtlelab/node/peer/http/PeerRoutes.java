@@ -18,6 +18,8 @@ public final class PeerRoutes {
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
 
     private static final String SERVER = "3.4.23";
+    private static final List<HandlerType> WRITING =
+            List.of(HandlerType.POST, HandlerType.PUT, HandlerType.PATCH, HandlerType.DELETE);
 
     private final Replica replica;
     private final Members members;
@@ -44,7 +46,7 @@ public final class PeerRoutes {
         routes.get("/health", this::health);
         routes.get("/raft/probing", this::probing);
         for (var path : List.of("/members", "/version", "/health")) {
-            routes.addHttpHandler(HandlerType.POST, path, PeerRoutes::notAllowed);
+            WRITING.forEach(method -> routes.addHttpHandler(method, path, PeerRoutes::notAllowed));
         }
         routes.error(404, request -> request.result("404 page not found\n"));
     }

@@ -153,18 +153,13 @@ public record HttpScript(List<Block> blocks) {
                         (name, value) -> {
                             if (counts(name)) {
                                 text.append('\n').append(name).append(": ");
-                                text.append(name.startsWith("x-raft-") ? "#" : spaced(value));
+                                text.append(name.startsWith("x-raft-") ? "#" : shortened(value));
                             }
                         });
         if (!reply.body().isEmpty()) {
             text.append('\n').append(masked(reply.body()).replace("\n", "¶"));
         }
         return text.toString();
-    }
-
-    /** Jetty writes media types without the blank. */
-    private static String spaced(String value) {
-        return shortened(value.replace(";charset=", "; charset="));
     }
 
     /** The same on every answer, or different in every run. */

@@ -17,8 +17,7 @@ public record Resource(String path, List<String> methods) {
                     HandlerType.PUT,
                     HandlerType.DELETE,
                     HandlerType.PATCH,
-                    HandlerType.OPTIONS,
-                    HandlerType.TRACE);
+                    HandlerType.OPTIONS);
 
     public static Resource of(String path, String... methods) {
         return new Resource(path, List.of(methods));

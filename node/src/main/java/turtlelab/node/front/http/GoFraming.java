@@ -1,0 +1,107 @@
+package turtlelab.node.front.http;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.eclipse.jetty.http.HttpGenerator;
+import org.eclipse.jetty.http.HttpVersion;
+import org.eclipse.jetty.http.MetaData;
+import org.eclipse.jetty.io.Connection;
+import org.eclipse.jetty.io.EndPoint;
+import org.eclipse.jetty.server.Connector;
+import org.eclipse.jetty.server.HttpConfiguration;
+import org.eclipse.jetty.server.HttpConnectionFactory;
+import org.eclipse.jetty.server.internal.HttpConnection;
+import org.eclipse.jetty.util.BufferUtil;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Frames the answers of one connection as Go's HTTP server does: each chunk leaves with its line
+ * end, and HTTP/1.0 is answered in HTTP/1.0.
+ *
+ * <p>Jetty sends the line end of a chunk in front of the next one. Python's urllib3 hands out no
+ * chunk without it, so it would see each event of a stream only when the next one comes. Here the
+ * line end joins the write of its own chunk, and is cut from the front of the next.
+ */
+final class GoFraming extends HttpGenerator {
+    private static final byte[] LINE_END = {'\r', '\n'};
+    private static final int MINOR_VERSION = "HTTP/1.".length();
+
+    /** The coming write ends in the data of a chunk. */
+    private boolean isLineEndDue;
+
+    /** The last chunk has its line end, which Jetty does not know. */
+    private boolean isLineEndSent;
+
+    /** Makes connections that frame so; their end point must write by {@link #completed}. */
+    static final class Connections extends HttpConnectionFactory {
+        Connections(HttpConfiguration http) {
+            super(http);
+        }
+
+        @Override
+        public Connection newConnection(Connector connector, EndPoint endPoint) {
+            var connection =
+                    new HttpConnection(getHttpConfiguration(), connector, endPoint) {
+                        @Override
+                        protected HttpGenerator newHttpGenerator() {
+                            return new GoFraming();
+                        }
+                    };
+            connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
+            return configure(connection, connector, endPoint);
+        }
+    }
+
+    /** What a connection is about to write, with the line end where that is a chunk. */
+    static ByteBuffer[] completed(Connection connection, ByteBuffer... buffers) {
+        return connection instanceof HttpConnection http
+                        && http.getGenerator() instanceof GoFraming framing
+                ? framing.withLineEnd(buffers)
+                : buffers;
+    }
+
+    private ByteBuffer[] withLineEnd(ByteBuffer... buffers) {
+        if (!isLineEndDue) {
+            return buffers;
+        }
+        isLineEndDue = false;
+        isLineEndSent = true;
+        var all = Arrays.copyOf(buffers, buffers.length + 1);
+        all[buffers.length] = ByteBuffer.wrap(LINE_END);
+        return all;
+    }
+
+    @Override
+    public Result generateResponse(
+            MetaData.@Nullable Response answer,
+            boolean headOnly,
+            @Nullable ByteBuffer head,
+            @Nullable ByteBuffer chunkSize,
+            @Nullable ByteBuffer content,
+            boolean last)
+            throws IOException {
+        boolean isOld =
+                isIdle() && answer != null && answer.getHttpVersion() == HttpVersion.HTTP_1_0;
+        var next = super.generateResponse(answer, headOnly, head, chunkSize, content, last);
+        if (next != Result.FLUSH) {
+            return next;
+        }
+        if (isOld && head != null) {
+            head.put(head.position() + MINOR_VERSION, (byte) '0');
+        }
+        if (isLineEndSent && chunkSize != null) {
+            chunkSize.position(chunkSize.position() + LINE_END.length);
+            isLineEndSent = false;
+        }
+        isLineEndDue = isChunking() && !headOnly && BufferUtil.hasContent(content);
+        return next;
+    }
+
+    @Override
+    public void reset() {
+        super.reset();
+        isLineEndDue = false;
+        isLineEndSent = false;
+    }
+}

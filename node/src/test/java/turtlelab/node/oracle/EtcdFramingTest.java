@@ -1,0 +1,14 @@
+package turtlelab.node.oracle;
+
+import java.nio.file.Path;
+import turtlelab.join.base.Thorough;
+
+/** A real etcd frames its answers as {@link HttpFramingTest} expects of a node. */
+class EtcdFramingTest extends HttpFramingTest {
+    @Override
+    Server start(Path folder) throws Exception {
+        Thorough.only("etcd does not change by itself");
+        RealEtcd.assumeInstalled();
+        return RealEtcd.start(folder);
+    }
+}
