@@ -20,9 +20,11 @@ import turtlelab.node.front.http.HttpOnDemand;
  */
 public final class PortFront implements AutoCloseable {
     private final List<InetSocketAddress> addresses;
+    private final HttpOnDemand http;
     private final Closer opened;
 
-    private PortFront(List<InetSocketAddress> addresses, Closer opened) {
+    private PortFront(List<InetSocketAddress> addresses, HttpOnDemand http, Closer opened) {
+        this.http = http;
         this.addresses = addresses;
         this.opened = opened;
     }
@@ -49,13 +51,18 @@ public final class PortFront implements AutoCloseable {
                 addresses.add((InetSocketAddress) socket.getLocalAddress());
             }
             opening.add(Sniffer.start(port, sockets));
-            return new PortFront(List.copyOf(addresses), opening.keep());
+            return new PortFront(List.copyOf(addresses), server, opening.keep());
         }
     }
 
     /** Where this port really listens, in the order asked for. */
     public List<InetSocketAddress> addresses() {
         return addresses;
+    }
+
+    /** Starts HTTP/1's server before anybody waits for it. Does not block. */
+    public void prepareHttp() {
+        http.prepare();
     }
 
     @Override

@@ -115,6 +115,7 @@ public final class ClientPort implements AutoCloseable {
                                     new Port("client", settings.addresses(), time),
                                     routes -> doors(rpc, settings, plain.door(routes)),
                                     config -> http.get().addTo(config, more)));
+            opening.add(Lull.then(health::isServing, front::prepareHttp));
             if (!settings.metrics().all().isEmpty()) {
                 opening.add(
                         PortFront.open(

@@ -12,8 +12,8 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.tls.Line;
 
 /**
- * The server of HTTP/1, which is Javalin on Jetty: started when the first connection wants it. It
- * is a quarter of the work of a node's start, and many a node is only ever asked by gRPC.
+ * The server of HTTP/1, which is Javalin on Jetty: started when the first connection wants it, or
+ * when the node has time. It is a quarter of the work of a node's start, and many a node is only ever asked by gRPC.
  * Connections that come while it starts wait for it, a bounded number of them.
  *
  * <p>Connections are taken by any thread; closed by one.
@@ -60,7 +60,12 @@ public final class HttpOnDemand implements AutoCloseable {
             throw new IOException("too many wait for the HTTP server to start");
         }
         waiting.add(line);
-        if (starting.getState() == Thread.State.NEW) {
+        prepare();
+    }
+
+    /** Starts it now, unless it was started or closed. Does not block. */
+    public synchronized void prepare() {
+        if (!closed && starting.getState() == Thread.State.NEW) {
             starting.start();
         }
     }

@@ -72,6 +72,11 @@ public final class Health implements PlainService {
         return new Answer.Later(reason(List.of()).thenApply(reason -> () -> reply(reason)));
     }
 
+    /** Whether it has a leader and the cluster knows its name; asks nobody. */
+    public boolean isServing() {
+        return replica.status().hasLeader() && isStarted();
+    }
+
     /** Adds how often it was asked, and how it went. */
     public void addTo(Page page) {
         page.counter(

@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import turtlelab.node.base.Eventually;
 import turtlelab.node.tls.Line;
 
 class HttpOnDemandTest {
@@ -47,6 +48,16 @@ class HttpOnDemandTest {
         gate.complete(null);
         assertThat(starts).hasValue(0);
         assertThat(readAll(arrive())).endsWith("hello");
+        assertThat(readAll(arrive())).endsWith("hello");
+        assertThat(starts).hasValue(1);
+    }
+
+    @Test
+    void aPreparedServerStartsBeforeSomebodyComesAndOnlyOnce() throws Exception {
+        gate.complete(null);
+        http.prepare();
+        Eventually.eventually(() -> starts.get() == 1);
+        http.prepare();
         assertThat(readAll(arrive())).endsWith("hello");
         assertThat(starts).hasValue(1);
     }
