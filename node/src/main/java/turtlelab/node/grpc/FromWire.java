@@ -15,6 +15,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.Compare;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.kv.OperationCheck;
 import turtlelab.node.state.kv.RangeOptions;
 
 /** Reads etcd's requests into operations. Transactions must have passed {@link TxnShape}. */
@@ -39,14 +40,20 @@ final class FromWire {
     }
 
     static Operation.Range range(RangeRequest range) {
-        return new Operation.Range(range(range.getKey(), range.getRangeEnd()), options(range));
+        return range(range, Math.min(range.getRevision(), RangeOptions.BEFORE_HISTORY - 1));
     }
 
-    static Operation.Txn txn(TxnRequest txn) {
+    /**
+     * A transaction with all that is nested in it.
+     *
+     * @param compacted the store's compacted revision, -1 for none. Inside a transaction etcd
+     *     refuses a negative revision below it; outside it reads as of now.
+     */
+    static Operation.Txn txn(TxnRequest txn, long compacted) {
         return new Operation.Txn(
                 txn.getCompareList().stream().map(FromWire::compare).toList(),
-                txn.getSuccessList().stream().map(FromWire::operation).toList(),
-                txn.getFailureList().stream().map(FromWire::operation).toList());
+                txn.getSuccessList().stream().map(op -> operation(op, compacted)).toList(),
+                txn.getFailureList().stream().map(op -> operation(op, compacted)).toList());
     }
 
     /** The bytes without a copy where the message holds them in an array of their own. */
@@ -67,19 +74,30 @@ final class FromWire {
         return new KeyRange(bytes(key), bytes(end));
     }
 
-    private static Operation operation(RequestOp op) {
+    private static Operation operation(RequestOp op, long compacted) {
         return switch (op.getRequestCase()) {
             case REQUEST_PUT -> put(op.getRequestPut());
             case REQUEST_DELETE_RANGE -> delete(op.getRequestDeleteRange());
-            case REQUEST_RANGE -> range(op.getRequestRange());
-            case REQUEST_TXN -> txn(op.getRequestTxn());
-            case REQUEST_NOT_SET -> throw new IllegalArgumentException("an empty operation");
+            case REQUEST_RANGE -> nested(op.getRequestRange(), compacted);
+            case REQUEST_TXN -> txn(op.getRequestTxn(), compacted);
+            case REQUEST_NOT_SET -> OperationCheck.HOLE;
         };
     }
 
-    private static RangeOptions options(RangeRequest range) {
+    private static Operation.Range nested(RangeRequest range, long compacted) {
+        return range.getRevision() < Math.min(0, compacted)
+                ? range(range, RangeOptions.BEFORE_HISTORY)
+                : range(range);
+    }
+
+    private static Operation.Range range(RangeRequest range, long revision) {
+        var keys = range(range.getKey(), range.getRangeEnd());
+        return new Operation.Range(keys, options(range, revision));
+    }
+
+    private static RangeOptions options(RangeRequest range, long revision) {
         return new RangeOptions(
-                range.getRevision(),
+                revision,
                 range.getLimit(),
                 order(range.getSortOrder()),
                 target(range.getSortTarget()),

@@ -91,11 +91,10 @@ final class KvCalls {
     }
 
     CompletableFuture<Reply<TxnResponse>> txn(TxnRequest request, Asker asker) {
-        var holes = TxnShape.refusal(request);
-        if (holes.isPresent()) {
-            return answer(Reply.failed(holes.get()));
+        if (!TxnShape.hasKnownCompares(request)) {
+            return answer(Reply.failed(EtcdError.INVALID_COMPARE));
         }
-        var txn = FromWire.txn(request);
+        var txn = FromWire.txn(request, replica.state().kv().compactedRevision());
         if (!Weight.isReadOnly(txn)) {
             return write(
                     request, asker, txn, (at, result) -> ToWire.txn(at, (KvResult.TxnDone) result));

@@ -5,11 +5,10 @@ import io.etcd.jetcd.api.Compare.CompareResult;
 import io.etcd.jetcd.api.RequestOp;
 import io.etcd.jetcd.api.TxnRequest;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What only the wire form of a transaction tells: holes in it, and whether its reads may be stale.
+ * What only the wire form of a transaction tells: unknown words, and whether its reads may be stale.
  */
 final class TxnShape {
     /** The compare target that the library's enum does not know yet. */
@@ -17,27 +16,17 @@ final class TxnShape {
 
     private TxnShape() {}
 
-    /** Why it cannot be read: an operation without content, a compare with unknown words. */
-    static Optional<EtcdError> refusal(TxnRequest txn) {
-        if (!txn.getCompareList().stream().allMatch(TxnShape::isKnown)) {
-            return Optional.of(EtcdError.INVALID_COMPARE);
-        }
-        return Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
-                .flatMap(op -> refusal(op).stream())
-                .findFirst();
+    /** Whether all compares, nested ones too, have a relation and a target that exist. */
+    static boolean hasKnownCompares(TxnRequest txn) {
+        return txn.getCompareList().stream().allMatch(TxnShape::isKnown)
+                && Stream.concat(txn.getSuccessList().stream(), txn.getFailureList().stream())
+                        .filter(RequestOp::hasRequestTxn)
+                        .allMatch(op -> hasKnownCompares(op.getRequestTxn()));
     }
 
     /** Whether every read in it may be answered from local state. */
     static boolean isSerializable(TxnRequest txn) {
         return isSerializable(txn.getSuccessList()) && isSerializable(txn.getFailureList());
-    }
-
-    private static Optional<EtcdError> refusal(RequestOp op) {
-        return switch (op.getRequestCase()) {
-            case REQUEST_TXN -> refusal(op.getRequestTxn());
-            case REQUEST_NOT_SET -> Optional.of(EtcdError.KEY_NOT_FOUND);
-            case REQUEST_RANGE, REQUEST_PUT, REQUEST_DELETE_RANGE -> Optional.empty();
-        };
     }
 
     private static boolean isKnown(Compare compare) {

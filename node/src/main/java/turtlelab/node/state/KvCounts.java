@@ -1,13 +1,11 @@
 package turtlelab.node.state;
 
 import turtlelab.node.base.Count;
-import turtlelab.node.state.kv.KvAnswer;
-import turtlelab.node.state.kv.KvResult;
 
 /**
  * How often each operation was done on this member since it opened its state, as etcd counts them:
- * those of transactions one by one, and a transaction when it does more than one. Any thread; no
- * part of the state.
+ * each look at the store is a range, those of compares and of {@code prev_kv} too, and each step
+ * with more than one operation is a transaction. Any thread; no part of the state.
  */
 public final class KvCounts {
     private final Count puts = new Count();
@@ -15,38 +13,50 @@ public final class KvCounts {
     private final Count ranges = new Count();
     private final Count txns = new Count();
 
-    /** Counts what was answered; what was refused has not been done. */
-    public void note(KvAnswer answer) {
-        if (answer instanceof KvAnswer.Answered(var result) && noted(result) > 1) {
-            txns.one();
+    /**
+     * Counts for one request, on one thread. A read is one step; a write checks in one step and
+     * writes in the next.
+     */
+    public final class Tally {
+        private int inStep;
+
+        private Tally() {}
+
+        public void put() {
+            one(puts);
+        }
+
+        public void deletion() {
+            one(deletions);
+        }
+
+        public void range() {
+            one(ranges);
+        }
+
+        public void endStep() {
+            if (inStep > 1) {
+                txns.one();
+            }
+            inStep = 0;
+        }
+
+        private void one(Count count) {
+            count.one();
+            inStep++;
         }
     }
 
-    private int noted(KvResult result) {
-        return switch (result) {
-            case KvResult.Put _ -> one(puts);
-            case KvResult.Deleted _ -> one(deletions);
-            case KvResult.Ranged _ -> one(ranges);
-            case KvResult.TxnDone(_, var answers, _) -> {
-                int operations = 0;
-                for (var inner : answers) {
-                    operations += noted(inner);
-                }
-                yield operations;
-            }
-        };
-    }
-
-    private static int one(Count count) {
-        count.one();
-        return 1;
+    /** For the next request. */
+    public Tally tally() {
+        return new Tally();
     }
 
     public long puts() {
         return puts.sum();
     }
 
-    /** Deletions asked for, whether or not there was anything to delete. */
+    /** Deletions asked for, whether or not there was anything to delete, and keys of leases. */
     public long deletions() {
         return deletions.sum();
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import turtlelab.node.state.kv.KvView;
 
 /**
@@ -127,6 +128,7 @@ final class WatchDesk implements CatchUp.Outcome {
     @Override
     public void compacted(Watch watch) {
         end(watch);
+        weighed(watch.stream.compacted, ids -> ids.add(watch.id));
         watch.stream.tell(new WatchAnswer.Compacted(watch.id, kv.compactedRevision()));
     }
 
@@ -141,7 +143,7 @@ final class WatchDesk implements CatchUp.Outcome {
             refuse(stream, WatchAnswer.Reason.EMPTY_RANGE, revision);
             return;
         }
-        if (wanted.id() != 0 && stream.watches.containsKey(wanted.id())) {
+        if (wanted.id() != 0 && stream.isTaken(wanted.id())) {
             refuse(stream, WatchAnswer.Reason.DUPLICATE_ID, revision);
             return;
         }
@@ -171,12 +173,23 @@ final class WatchDesk implements CatchUp.Outcome {
     }
 
     private void cancel(WatchStream stream, long id) {
+        if (!stream.isTaken(id)) {
+            return;
+        }
         var watch = stream.watches.get(id);
-        if (watch != null) {
+        if (watch == null) {
+            weighed(stream.compacted, ids -> ids.remove(id));
+        } else {
             leave(watch);
             end(watch);
-            stream.tell(new WatchAnswer.Canceled(id, kv.revision()));
         }
+        stream.tell(new WatchAnswer.Canceled(id, kv.revision()));
+    }
+
+    private void weighed(CompactedIds ids, Consumer<CompactedIds> change) {
+        bytes -= ids.weight();
+        change.accept(ids);
+        bytes += ids.weight();
     }
 
     /** Several questions at once are one. */
@@ -193,6 +206,7 @@ final class WatchDesk implements CatchUp.Outcome {
             count(watch, -1);
         }
         stream.watches.clear();
+        weighed(stream.compacted, CompactedIds::clear);
         stream.discard();
         stream.progressWatches = 0;
         streams.remove(stream);

@@ -30,6 +30,7 @@ public final class WatchStream {
 
     // Of the watch thread.
     final Map<Long, Watch> watches = new HashMap<>();
+    final CompactedIds compacted = new CompactedIds();
     final ArrayDeque<Watch> lagging = new ArrayDeque<>();
     int laggards;
     boolean inRow;
@@ -139,8 +140,12 @@ public final class WatchStream {
         lagging.clear();
     }
 
+    boolean isTaken(long id) {
+        return watches.containsKey(id) || compacted.contains(id);
+    }
+
     long freeId() {
-        while (watches.containsKey(nextId)) {
+        while (isTaken(nextId)) {
             nextId++;
         }
         return nextId++;

@@ -23,13 +23,13 @@ class V3ScriptTest {
     private static final List<String> SCRIPTS =
             List.of(
                     "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
-                    "corners", "json");
+                    "corners", "json", "rare");
 
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
-                "corners", "json"
+                "corners", "json", "rare"
             })
     void aWholeNodeAnswersAsEtcdDid(String name, @TempDir Path folder) throws Exception {
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
@@ -44,7 +44,7 @@ class V3ScriptTest {
     @ValueSource(
             strings = {
                 "kv", "txn", "watch", "lease", "queue", "gateway", "upkeep", "members", "cli",
-                "corners", "json"
+                "corners", "json", "rare"
             })
     void aRealEtcdStillAnswersSo(String name, @TempDir Path folder) throws Exception {
         boolean records = Boolean.getBoolean("v3.record");

@@ -96,6 +96,22 @@ class WatchDeskTest {
     }
 
     @Test
+    void onlyTheNewestIdsOfCompactedWatchesStayTaken() {
+        desk.put("a", "1");
+        desk.compact(2);
+        var client = desk.client();
+        for (int i = 0; i <= CompactedIds.MOST; i++) {
+            client.says(Desk.watch("a", 1));
+            desk.run();
+        }
+        client.told.clear();
+        client.says(new StreamRequest.Cancel(0));
+        client.says(new StreamRequest.Cancel(1));
+        client.says(new StreamRequest.Cancel(1));
+        assertThat(client.told).containsExactly(new WatchAnswer.Canceled(1, 2));
+    }
+
+    @Test
     void aStartThatIsGoneIsToldAndTheStreamGoesOn() {
         for (int i = 0; i < 5; i++) {
             desk.put("a", "" + i);

@@ -6,6 +6,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.AnswerRoom;
+import turtlelab.node.state.KvCounts;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.index.KeyHistory;
 import turtlelab.node.state.kv.index.KeyIndex;
@@ -22,6 +23,7 @@ final class KvReader {
     private final KeyIndex index;
     private final Revisions revisions;
     private final AnswerRoom room;
+    private final KvCounts.Tally tally;
     private long roomInAnswer;
     private boolean crowded;
 
@@ -31,12 +33,16 @@ final class KvReader {
      * @param room that it must find beside other answers
      */
     @SuppressWarnings("ReferenceEquality") // That nobody waits is said by one object alone.
-    KvReader(KeyIndex index, Revisions revisions, long answerBytes, AnswerRoom room) {
-        this.index = index;
-        this.revisions = revisions;
+    KvReader(Sources sources, long answerBytes, AnswerRoom room) {
+        this.index = sources.index;
+        this.revisions = sources.revisions;
+        this.tally = sources.counts.tally();
         this.room = room;
         this.roomInAnswer = room.equals(AnswerRoom.NOBODY_WAITS) ? 0 : answerBytes;
     }
+
+    /** What all readers of a store share. */
+    record Sources(KeyIndex index, Revisions revisions, KvCounts counts) {}
 
     /** More was asked for than an answer may hold. */
     static final class TooLarge extends RuntimeException {
@@ -74,6 +80,9 @@ final class KvReader {
     record Moment(long revision, long compacted) {
         /** Why a read at a revision (0 or less for now) is refused. */
         Optional<Rejection> refusal(long asked) {
+            if (asked == RangeOptions.BEFORE_HISTORY) {
+                return Optional.of(Rejection.COMPACTED);
+            }
             if (asked > revision) {
                 return Optional.of(Rejection.FUTURE_REVISION);
             }
@@ -139,6 +148,10 @@ final class KvReader {
         return revisions;
     }
 
+    KvCounts.Tally tally() {
+        return tally;
+    }
+
     /** Whether all guards hold. */
     boolean holds(List<Compare> compares, Moment moment) {
         return compares.stream().allMatch(compare -> holds(compare, moment));
@@ -151,6 +164,7 @@ final class KvReader {
     }
 
     private boolean holds(Compare compare, Moment moment) {
+        tally.range();
         var matches = new Matches(Long.MAX_VALUE);
         walk(compare.range(), moment.revision, matches);
         if (matches.places.isEmpty()) {

@@ -53,6 +53,7 @@ public final class KvStore {
     private final KeyIndex index;
     private final Revisions revisions;
     private final KvCounts counts = new KvCounts();
+    private final KvReader.Sources sources;
     private final Leases leases;
     private final Bounds bounds;
     private final Compaction compaction;
@@ -94,6 +95,7 @@ public final class KvStore {
         this.meta = storage.table(META);
         this.index = index;
         this.revisions = new Revisions(storage, REVISIONS, bounds.parts);
+        this.sources = new KvReader.Sources(index, revisions, counts);
         this.compaction = new Compaction(index, revisions, storage::uncommittedBytes);
         this.checksum = new Checksum(index, revisions);
         this.applied = new KvReader.Moment(rebuildIndex(), number(COMPACTED, NEVER));
@@ -148,19 +150,20 @@ public final class KvStore {
         if (refusal.isPresent()) {
             return new KvAnswer.Refused(refusal.get());
         }
-        var reader = new KvReader(index, revisions, bounds.answerBytes, room);
+        var reader = new KvReader(sources, bounds.answerBytes, room);
         var writer = new KvWriter(reader, leases, applied);
         var answer = writer.run(operation);
-        counts.note(answer);
+        reader.tally().endStep();
         applied = new KvReader.Moment(writer.revision(), applied.compacted());
         return answer;
     }
 
     /** Deletes keys that are there, in the order given and all in one revision. */
     public void deleteAll(List<Bytes> keys) {
-        var reader = new KvReader(index, revisions, 0, AnswerRoom.NOBODY_WAITS);
+        var reader = new KvReader(sources, 0, AnswerRoom.NOBODY_WAITS);
         var writer = new KvWriter(reader, leases, applied);
         writer.deleteAll(keys);
+        reader.tally().endStep();
         applied = new KvReader.Moment(writer.revision(), applied.compacted());
     }
 
@@ -287,11 +290,6 @@ public final class KvStore {
         }
     }
 
-    /** How an operation is answered by what was there at a moment. */
-    private interface Reading {
-        KvResult read(KvReader reader, KvReader.Moment moment);
-    }
-
     /** What readers on any thread see. */
     private final class View implements KvView {
         @Override
@@ -331,7 +329,7 @@ public final class KvStore {
 
         @Override
         public KvAnswer range(Operation.Range range, AnswerRoom room) {
-            return noted(answer(range, room, (reader, moment) -> reader.range(range, moment)));
+            return answer(range, room);
         }
 
         /** Versions are removed behind the publication of their compaction, so look behind. */
@@ -346,45 +344,39 @@ public final class KvStore {
 
         @Override
         public KvAnswer readOnlyTxn(Operation.Txn txn, AnswerRoom room) {
-            return noted(
-                    answer(
-                            txn,
-                            room,
-                            (reader, moment) ->
-                                    switch (Plan.of(List.of(txn), reader, moment)
-                                            .read(reader, moment)
-                                            .getFirst()) {
-                                        case KvResult.TxnDone(var succeeded, var answers, _) ->
-                                                new KvResult.TxnDone(
-                                                        succeeded, answers, moment.revision());
-                                        case KvResult other -> other;
-                                    }));
+            return answer(txn, room);
         }
 
-        private KvAnswer noted(KvAnswer answer) {
-            counts.note(answer);
-            return answer;
-        }
-
-        private KvAnswer answer(Operation operation, AnswerRoom room, Reading reading) {
+        private KvAnswer answer(Operation operation, AnswerRoom room) {
             var never = OperationCheck.refusal(operation, Integer.MAX_VALUE);
             if (never.isPresent()) {
                 return new KvAnswer.Refused(never.get());
             }
             return read(
                     moment -> {
-                        var reader = new KvReader(index, revisions, bounds.answerBytes, room);
-                        var refusal =
-                                Plan.of(List.of(operation), reader, moment).refuseRanges(moment);
-                        return refusal.isPresent()
-                                ? new KvAnswer.Refused(refusal.get())
-                                : fitting(reading, reader, moment);
+                        var reader = new KvReader(sources, bounds.answerBytes, room);
+                        var answer = answerAt(moment, operation, reader);
+                        reader.tally().endStep();
+                        return answer;
                     });
         }
 
-        private static KvAnswer fitting(Reading reading, KvReader reader, KvReader.Moment moment) {
+        private static KvAnswer answerAt(
+                KvReader.Moment moment, Operation operation, KvReader reader) {
+            var plan = Plan.of(List.of(operation), reader, moment);
+            var refusal = plan.refuseRanges(moment);
+            if (refusal.isPresent()) {
+                if (operation instanceof Operation.Range) {
+                    reader.tally().range(); // etcd finds this out by reading.
+                }
+                return new KvAnswer.Refused(refusal.get());
+            }
             try {
-                return new KvAnswer.Answered(reading.read(reader, moment));
+                var result = plan.read(reader, moment).getFirst();
+                return new KvAnswer.Answered(
+                        result instanceof KvResult.TxnDone(var succeeded, var answers, _)
+                                ? new KvResult.TxnDone(succeeded, answers, moment.revision())
+                                : result);
             } catch (KvReader.TooLarge _) {
                 return new KvAnswer.Refused(reader.overflow().orElseThrow());
             }

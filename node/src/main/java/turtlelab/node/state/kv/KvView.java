@@ -51,6 +51,9 @@ public interface KvView {
 
     /** An event with what its key was before, unless that is gone or there was nothing. */
     default Event withPrevious(Event event) {
+        if (!event.isDeletion() && event.kv().createRevision() == event.kv().modRevision()) {
+            return event; // A transaction may have deleted the key first: that was another life.
+        }
         var before =
                 new Operation.Range(
                         KeyRange.single(event.kv().key()),

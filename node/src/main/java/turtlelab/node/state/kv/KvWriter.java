@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.state.KvCounts;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.index.KeyHistory;
 import turtlelab.node.state.kv.index.KeyIndex;
@@ -21,13 +22,16 @@ final class KvWriter {
     private final KeyIndex index;
     private final Revisions revisions;
     private final KvReader reader;
+    private final KvCounts.Tally tally;
     private final KvStore.Leases leases;
     private final KvReader.Moment before;
     private int changes;
+    private boolean inTxn;
 
     KvWriter(KvReader reader, KvStore.Leases leases, KvReader.Moment before) {
         this.index = reader.index();
         this.revisions = reader.revisions();
+        this.tally = reader.tally();
         this.leases = leases;
         this.reader = reader;
         this.before = before;
@@ -40,9 +44,16 @@ final class KvWriter {
 
     KvAnswer run(Operation operation) {
         var plan = Plan.of(List.of(operation), reader, before);
-        var refusal = refusePuts(plan).or(() -> refuseRanges(plan));
+        var refusal =
+                operation instanceof Operation.Put put
+                        ? missingLease(put).or(() -> missingKey(put))
+                        : refusePuts(plan).or(() -> refuseRanges(plan));
         if (refusal.isPresent()) {
             return new KvAnswer.Refused(refusal.get());
+        }
+        if (operation instanceof Operation.Txn) {
+            inTxn = true;
+            tally.endStep();
         }
         var answer = top(perform(plan).getFirst());
         return reader.overflow()
@@ -57,11 +68,13 @@ final class KvWriter {
                 : answer;
     }
 
+    /** Inside a transaction etcd names a missing key before a missing lease. */
     private Optional<Rejection> refusePuts(Plan plan) {
         for (var step : plan.steps()) {
             var refusal =
                     switch (step) {
-                        case Plan.Single(Operation.Put put) -> refusal(put);
+                        case Plan.Single(Operation.Put put) ->
+                                missingKey(put).or(() -> missingLease(put));
                         case Plan.Single _ -> Optional.<Rejection>empty();
                         case Plan.Branch(_, var inner) -> refusePuts(inner);
                     };
@@ -72,17 +85,25 @@ final class KvWriter {
         return Optional.empty();
     }
 
-    private Optional<Rejection> refusal(Operation.Put put) {
-        if (put.lease() != 0 && !leases.exists(put.lease())) {
-            return Optional.of(Rejection.LEASE_NOT_FOUND);
-        }
-        if (!put.ignoreValue() && !put.ignoreLease()) {
+    private Optional<Rejection> missingLease(Operation.Put put) {
+        return put.lease() != 0 && !leases.exists(put.lease())
+                ? Optional.of(Rejection.LEASE_NOT_FOUND)
+                : Optional.empty();
+    }
+
+    private Optional<Rejection> missingKey(Operation.Put put) {
+        if (!keepsSomething(put)) {
             return Optional.empty();
         }
+        tally.range();
         var history = index.get(put.key());
         return history == null || !history.isLive()
                 ? Optional.of(Rejection.KEY_NOT_FOUND)
                 : Optional.empty();
+    }
+
+    private static boolean keepsSomething(Operation.Put put) {
+        return put.ignoreValue() || put.ignoreLease();
     }
 
     private Optional<Rejection> refuseRanges(Plan plan) {
@@ -112,6 +133,7 @@ final class KvWriter {
     }
 
     private KvResult range(Operation.Range range) {
+        tally.range();
         if (reader.isAnswering()) {
             try {
                 return reader.range(range, new KvReader.Moment(revision(), before.compacted()));
@@ -123,6 +145,7 @@ final class KvWriter {
     }
 
     private KvResult put(Operation.Put put) {
+        count(put);
         var history = index.get(put.key());
         var previous = needsPrevious(put) ? reader.current(put.key()) : null;
         var main = before.revision() + 1;
@@ -145,8 +168,16 @@ final class KvWriter {
         return new KvResult.Put(told ? previous : null, revision());
     }
 
+    /** For a put on its own, etcd checks and reads the key in one look. */
+    private void count(Operation.Put put) {
+        tally.put();
+        if (keepsSomething(put) ? inTxn : put.prevKv()) {
+            tally.range();
+        }
+    }
+
     private boolean needsPrevious(Operation.Put put) {
-        return put.ignoreValue() || put.ignoreLease() || (put.prevKv() && reader.isAnswering());
+        return keepsSomething(put) || (put.prevKv() && reader.isAnswering());
     }
 
     private KeyValue written(Operation.Put put, @Nullable KeyValue previous, KeyHistory.Life life) {
@@ -157,6 +188,10 @@ final class KvWriter {
     }
 
     private KvResult delete(Operation.Delete delete) {
+        tally.deletion();
+        if (delete.prevKv()) {
+            tally.range();
+        }
         var previous = new ArrayList<KeyValue>();
         var deleted = 0;
         // One name at a time: all of them might be more than the heap can hold. That the keys get
@@ -178,7 +213,10 @@ final class KvWriter {
 
     /** Deletes keys that are there, in the order given. */
     void deleteAll(List<Bytes> keys) {
-        keys.forEach(key -> delete(key, null));
+        for (var key : keys) {
+            tally.deletion();
+            delete(key, null);
+        }
     }
 
     private void delete(Bytes key, @Nullable List<KeyValue> previous) {

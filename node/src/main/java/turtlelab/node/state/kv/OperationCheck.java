@@ -20,6 +20,13 @@ public final class OperationCheck {
      */
     public static final int MAX_DEPTH = 129;
 
+    /**
+     * Stands for an operation of a transaction that is none of the four kinds, so that it is
+     * refused in its turn. This one object does; it never reaches the log.
+     */
+    public static final Operation HOLE =
+            new Operation.Range(KeyRange.single(Bytes.EMPTY), RangeOptions.ALL);
+
     private OperationCheck() {}
 
     /**
@@ -27,8 +34,10 @@ public final class OperationCheck {
      *
      * @param maxTxnOps operations (or guards) in one branch, what is nested in it included
      */
+    @SuppressWarnings("ReferenceEquality") // An equal range is one without a key.
     public static Optional<Rejection> refusal(Operation operation, int maxTxnOps) {
         return switch (operation) {
+            case Operation.Range _ when operation == HOLE -> Optional.of(Rejection.KEY_NOT_FOUND);
             case Operation.Range(var range, _) -> needKey(range.key());
             case Operation.Delete(var range, _) -> needKey(range.key());
             case Operation.Put put -> refusal(put);

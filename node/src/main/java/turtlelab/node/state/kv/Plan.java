@@ -56,7 +56,10 @@ record Plan(List<Step> steps) {
         for (var step : steps) {
             answers.add(
                     switch (step) {
-                        case Single(Operation.Range range) -> reader.range(range, moment);
+                        case Single(Operation.Range range) -> {
+                            reader.tally().range();
+                            yield reader.range(range, moment);
+                        }
                         case Single _ ->
                                 throw new IllegalArgumentException("not a read-only transaction");
                         case Branch(var succeeded, var inner) ->

@@ -18,6 +18,13 @@ public record RangeOptions(
         long maxMod,
         long minCreate,
         long maxCreate) {
+    /**
+     * The revision of a read that is refused as compacted, whatever the state. Earlier versions
+     * refuse it too, as a future one, so all members of a cluster write the same. A negative number
+     * cannot say it: in their logs that means now.
+     */
+    public static final long BEFORE_HISTORY = Long.MAX_VALUE;
+
     /** Everything now, in key order. */
     public static final RangeOptions ALL =
             new RangeOptions(0, 0, SortOrder.NONE, SortTarget.KEY, false, false, 0, 0, 0, 0);

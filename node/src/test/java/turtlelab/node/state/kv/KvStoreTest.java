@@ -38,6 +38,16 @@ class KvStoreTest {
         assertThat(store.view().revision()).isEqualTo(2);
     }
 
+    /** The door refuses such a transaction; the logs of earlier versions hold some. */
+    @Test
+    void aLoggedTransactionThatReadsAtANegativeRevisionStillWrites() {
+        var key = Bytes.utf8("a");
+        var put = new Operation.Put(key, key, 0, false, false, false);
+        var range = new Operation.Range(ALL, RangeOptions.asOf(-2));
+        store.apply(new Operation.Txn(List.of(), List.of(put, range), List.of()));
+        assertThat(store.revision()).isEqualTo(2);
+    }
+
     @Test
     void anOverwriteThatIsNotPublishedDoesNotHideTheValueBefore() {
         put(store, "a", "old");

@@ -1,6 +1,7 @@
 package turtlelab.node.http.v2.auth;
 
 import io.javalin.http.Context;
+import java.util.List;
 import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.http.v2.wire.Replies;
 import turtlelab.node.http.v2.wire.Waiting;
@@ -16,10 +17,29 @@ import turtlelab.node.state.v2.auth.V2AuthCommand;
 /** Proposes a change of users or roles and answers with what became of it. */
 record AuthChanges(Replica replica) {
     void make(Context ctx, V2AuthCommand command) throws InterruptedException {
-        var outcome =
-                Waiting.<Outcome>awaitOr(
-                        replica.execute(new Command.V2Auth(command)),
-                        () -> new Outcome.Unknown(Reason.TIMED_OUT));
+        tell(ctx, command, outcome(command));
+    }
+
+    /**
+     * Puts a user whose list of roles is there, but empty: etcd keeps that apart from no list. Two
+     * commands that every version knows do it, where a new one would stop older members.
+     */
+    void putWithEmptyRoles(Context ctx, V2AuthCommand.PutUser put) throws InterruptedException {
+        var create = new V2AuthCommand.CreateUser(put.name(), put.hash(), List.of());
+        var outcome = outcome(create);
+        if (outcome instanceof Outcome.Applied(Result.V2Auth(V2AuthAnswer.Refused _), _, _)) {
+            outcome = outcome(put);
+        }
+        tell(ctx, put, outcome);
+    }
+
+    private Outcome outcome(V2AuthCommand command) throws InterruptedException {
+        return Waiting.awaitOr(
+                replica.execute(new Command.V2Auth(command)),
+                () -> new Outcome.Unknown(Reason.TIMED_OUT));
+    }
+
+    private static void tell(Context ctx, V2AuthCommand command, Outcome outcome) {
         switch (outcome) {
             case Outcome.Applied(Result.V2Auth(var answer), _, _) -> answer(ctx, command, answer);
             case Outcome.Applied(Result.Refused(var why), _, _)

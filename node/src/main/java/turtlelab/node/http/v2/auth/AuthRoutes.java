@@ -196,13 +196,15 @@ public final class AuthRoutes {
                 bad(ctx, "User JSON contains both roles and grant/revoke");
             } else {
                 var hash = password.isEmpty() ? null : passwords.hash(password);
-                changes.make(
-                        ctx,
-                        granting
-                                ? new V2AuthCommand.ChangeUser(name, hash, grant, revoke)
-                                : orEmpty(roles).isEmpty()
-                                        ? new V2AuthCommand.PutUser(name, hash)
-                                        : new V2AuthCommand.CreateUser(name, hash, roles));
+                if (granting) {
+                    changes.make(ctx, new V2AuthCommand.ChangeUser(name, hash, grant, revoke));
+                } else if (roles == null) {
+                    changes.make(ctx, new V2AuthCommand.PutUser(name, hash));
+                } else if (roles.isEmpty()) {
+                    changes.putWithEmptyRoles(ctx, new V2AuthCommand.PutUser(name, hash));
+                } else {
+                    changes.make(ctx, new V2AuthCommand.CreateUser(name, hash, roles));
+                }
             }
         } catch (AuthBody.Senseless _) {
             bad(ctx, "Invalid JSON in request body.");

@@ -17,7 +17,7 @@ final class KeysCommands {
         var content = content(request, now);
         if (request.prevExist().isPresent()) {
             if (!request.prevExist().get()) {
-                return new V2Command.Create(path, content);
+                return new V2Command.Create(path, created(content));
             }
             if (!request.comparing()) {
                 return new V2Command.Update(path, content);
@@ -29,7 +29,7 @@ final class KeysCommands {
     }
 
     static V2Command post(KeysRequest request, Instant now) {
-        return new V2Command.CreateInOrder(request.path(), content(request, now));
+        return new V2Command.CreateInOrder(request.path(), created(content(request, now)));
     }
 
     static V2Command delete(KeysRequest request) {
@@ -46,6 +46,14 @@ final class KeysCommands {
     private static Content content(KeysRequest request, Instant now) {
         var flags = request.flags();
         return new Content(request.value(), flags.dir(), expiration(request, now), flags.refresh());
+    }
+
+    /**
+     * A creation refreshes nothing, so watchers hear of it. Decided before the proposal: entries of
+     * earlier versions keep their meaning.
+     */
+    private static Content created(Content content) {
+        return new Content(content.value(), content.dir(), content.expiresAtMillis(), false);
     }
 
     /** Decided here, on one clock, so that all members agree. */
