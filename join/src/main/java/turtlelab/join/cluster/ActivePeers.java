@@ -9,6 +9,9 @@ final class ActivePeers {
     private static final Pattern LINE =
             Pattern.compile("etcd_network_active_peers\\{.*Remote=\"([0-9a-f]{1,16})\".*} (\\S+)");
 
+    /** Earlier builds of turtled write {@code 0.0}. */
+    private static final Pattern ZERO = Pattern.compile("0(\\.0)?");
+
     private ActivePeers() {}
 
     static Map<Long, Boolean> read(String metrics) {
@@ -20,7 +23,7 @@ final class ActivePeers {
                         line ->
                                 seen.put(
                                         Long.parseUnsignedLong(line.group(1), 16),
-                                        !line.group(2).equals("0")));
+                                        !ZERO.matcher(line.group(2)).matches()));
         return seen;
     }
 }

@@ -67,13 +67,13 @@ final class V2StatsClusterTest {
         leader.answer("/v2/keys/?recursive=true");
         assertThat(leader.answer("/metrics"))
                 .contains("etcd_debugging_store_writes_total{action=\"set\"} " + WRITES + ".0\n")
-                .contains("etcd_debugging_store_reads_total{action=\"get\"} 1.0\n")
-                .contains("etcd_debugging_store_reads_total{action=\"getRecursive\"} 1.0\n")
-                .contains("etcd_debugging_store_reads_failed_total{action=\"get\"} 1.0\n")
-                .contains("etcd_debugging_store_writes_failed_total{action=\"create\"} 0.0\n")
-                .contains("etcd_debugging_store_expires_total 0.0\n")
-                .contains("etcd_debugging_store_watch_requests_total 0.0\n")
-                .contains("etcd_debugging_store_watchers 0.0\n");
+                .contains("etcd_debugging_store_reads_total{action=\"get\"} 1\n")
+                .contains("etcd_debugging_store_reads_total{action=\"getRecursive\"} 1\n")
+                .contains("etcd_debugging_store_reads_failed_total{action=\"get\"} 1\n")
+                .contains("etcd_debugging_store_writes_failed_total{action=\"create\"} 0\n")
+                .contains("etcd_debugging_store_expires_total 0\n")
+                .contains("etcd_debugging_store_watch_requests_total 0\n")
+                .contains("etcd_debugging_store_watchers 0\n");
     }
 
     private static boolean leads(TestNode node) {

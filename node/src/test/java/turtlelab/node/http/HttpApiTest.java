@@ -140,20 +140,20 @@ class HttpApiTest {
         var page = get("/metrics").body();
         assertThat(page)
                 .contains(
-                        "etcd_server_has_leader 1.0",
-                        "etcd_server_is_leader 1.0",
-                        "etcd_server_leader_changes_seen_total 0.0",
-                        "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1.0",
-                        "etcd_cluster_version{cluster_version=\"3.4\"} 1.0",
-                        "etcd_debugging_mvcc_current_revision 2.0",
+                        "etcd_server_has_leader 1\n",
+                        "etcd_server_is_leader 1\n",
+                        "etcd_server_leader_changes_seen_total 0\n",
+                        "etcd_server_id{server_id=\"8e9e05c52164694d\"} 1\n",
+                        "etcd_cluster_version{cluster_version=\"3.4\"} 1\n",
+                        "etcd_debugging_mvcc_current_revision 2\n",
                         "grpc_server_started_total{grpc_method=\"Put\","
-                                + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 2.0",
+                                + "grpc_service=\"etcdserverpb.KV\",grpc_type=\"unary\"} 2\n",
                         "grpc_server_handled_total{grpc_code=\"InvalidArgument\","
                                 + "grpc_method=\"Put\",grpc_service=\"etcdserverpb.KV\","
-                                + "grpc_type=\"unary\"} 1.0");
+                                + "grpc_type=\"unary\"} 1\n");
         assertThat(page).containsPattern("process_resident_memory_bytes [1-9]");
         port.replica().loseLeader();
-        assertThat(get("/metrics").body()).contains("etcd_server_has_leader 0.0");
+        assertThat(get("/metrics").body()).contains("etcd_server_has_leader 0\n");
     }
 
     private HttpAnswer get(String path) throws Exception {

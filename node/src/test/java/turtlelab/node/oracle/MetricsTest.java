@@ -18,12 +18,52 @@ import org.junit.jupiter.api.io.TempDir;
 class MetricsTest {
     private static final String LACKING = "- ";
 
+    private static final String OPERATIONS =
+            """
+            grpc Lease/LeaseGrant ID: 7 TTL: 600
+            grpc KV/Put key: "a" lease: 7
+            grpc KV/Put key: "b" lease: 7 prev_kv: true
+            grpc KV/Put key: "b" ignore_lease: true prev_kv: true
+            grpc KV/Put key: "c" ignore_value: true
+            grpc KV/Put key: "c" lease: 8
+            grpc KV/Range key: "a"
+            grpc KV/Range key: "a" revision: 99
+            grpc KV/Txn compare { key: "x" } compare { key: "a" } compare { key: "y" }
+            grpc KV/Txn compare { key: "x" } success { request_range { key: "a" } }
+            grpc KV/Txn compare { key: "x" } success { request_put { key: "c" } }
+            grpc KV/Txn compare { key: "x" } success { request_put { key: "c" ignore_value: true } }
+            grpc KV/DeleteRange key: "c" prev_kv: true
+            grpc Lease/LeaseRevoke ID: 7
+            PUT /v2/keys/x
+            PUT /v2/keys/x?prevExist=false
+            PUT /v2/keys/x?ttl=soon
+            GET /v2/keys/none
+            GET /v2/keys/none?quorum=true
+            """;
+
+    /** What etcd counts of them. */
+    private static final String COUNTED =
+            """
+            etcd_http_failed_total{code="404",method="GET"} 1
+            etcd_http_failed_total{code="404",method="QGET"} 1
+            etcd_http_failed_total{code="412",method="PUT"} 1
+            etcd_http_received_total{method="PUT"} 2
+            etcd_http_received_total{method="QGET"} 1
+            etcd_mvcc_delete_total 3
+            etcd_mvcc_put_total 5
+            etcd_mvcc_range_total 14
+            etcd_mvcc_txn_total 8
+            etcd_server_has_leader 1
+            """;
+
     @TempDir private Path folder;
 
     @Test
     void aWholeNodeTellsWhatEtcdTells() throws Exception {
         try (var node = WholeNode.start(folder);
+                var speaker = new Speaker(node);
                 var http = new HttpParty(node.url())) {
+            assertThat(countsOfOperations(speaker, http)).isEqualTo(COUNTED);
             var ours = described(page(http));
             assertThat(ours).containsAll(listed(false));
             assertThat(names(ours)).doesNotContainAnyElementsOf(names(listed(true)));
@@ -37,8 +77,7 @@ class MetricsTest {
                 var speaker = new Speaker(etcd);
                 var http = new HttpParty(etcd.url())) {
             // Some figures appear with the first request.
-            speaker.answer(List.of("grpc KV/Range key: \"a\""));
-            speaker.answer(List.of("PUT /v2/keys/x"));
+            assertThat(countsOfOperations(speaker, http)).isEqualTo(COUNTED);
             var all = new TreeSet<>(listed(false));
             all.addAll(listed(true));
             assertThat(described(page(http))).containsExactlyElementsOf(all);
@@ -102,6 +141,18 @@ class MetricsTest {
             assertThat(after.get("etcd_network_client_grpc_received_bytes_total")).isPositive();
             assertThat(after.get("etcd_network_client_grpc_sent_bytes_total")).isPositive();
         }
+    }
+
+    /** The lines of the page for the series that {@link #COUNTED} names. */
+    private static String countsOfOperations(Speaker speaker, HttpParty http) throws Exception {
+        for (var request : OPERATIONS.lines().toList()) {
+            speaker.answer(List.of(request));
+        }
+        var series = COUNTED.lines().map(line -> line.split(" ", 2)[0]).toList();
+        return page(http)
+                .lines()
+                .filter(line -> series.contains(line.split(" ", 2)[0]))
+                .collect(Collectors.joining("\n", "", "\n"));
     }
 
     private static String page(HttpParty http) throws Exception {

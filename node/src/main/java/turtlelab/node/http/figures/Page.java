@@ -106,6 +106,7 @@ public final class Page {
     public String text() throws IOException {
         var page = new ByteArrayOutputStream();
         WRITER.write(page, registry.scrape());
-        return UNENDED.matcher(page.toString(StandardCharsets.UTF_8)).replaceAll("$1");
+        return GoNumbers.in(
+                UNENDED.matcher(page.toString(StandardCharsets.UTF_8)).replaceAll("$1"));
     }
 }

@@ -9,11 +9,13 @@ import turtlelab.node.base.Time;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.front.plain.PlainService;
 import turtlelab.node.http.Addition;
+import turtlelab.node.http.figures.Page;
 import turtlelab.node.http.v2.auth.AuthRoutes;
 import turtlelab.node.http.v2.keys.KeysRoutes;
 import turtlelab.node.http.v2.keys.KeysService;
 import turtlelab.node.http.v2.keys.PlainKeys;
 import turtlelab.node.http.v2.keys.ReadCounts;
+import turtlelab.node.http.v2.keys.RequestCounts;
 import turtlelab.node.http.v2.stats.StatsRoutes;
 import turtlelab.node.http.v2.stats.StoreMetrics;
 import turtlelab.node.http.v2.watch.Watches;
@@ -36,6 +38,7 @@ public final class V2Api implements Addition, AutoCloseable {
 
     private final Replica replica;
     private final ReadCounts reads = new ReadCounts();
+    private final RequestCounts requests;
 
     /** What there is besides the replica. */
     public record Surroundings(Time time, Passwords passwords, AppendTraffic traffic) {}
@@ -49,6 +52,7 @@ public final class V2Api implements Addition, AutoCloseable {
         this.neverLed = new NeverLed(replica);
         this.sound = new SoundKeys(replica);
         var service = new KeysService(replica, time, guard, reads);
+        this.requests = service.requests();
         this.keys = new KeysRoutes(replica, time, service, watches);
         this.plainKeys = new PlainKeys(service, () -> !guard.isOn() && isServing());
         this.members = new MembersRoutes(replica, members, guard);
@@ -69,6 +73,7 @@ public final class V2Api implements Addition, AutoCloseable {
     /** Lets the figures of the store be graphed, once. */
     public void registerMetrics(PrometheusRegistry registry) {
         StoreMetrics.register(registry, replica, reads, watches.hub());
+        requests.addTo(new Page(registry));
     }
 
     /** Adds everything below {@code /v2/} to a server. */

@@ -262,6 +262,6 @@ class SecuredClusterTest {
     private static boolean hasBeenAskedForAnAlarm(TestNode node) throws Exception {
         return node.answer("/metrics")
                 .lines()
-                .anyMatch(it -> it.matches("grpc_server_started_total.*\"Alarm\".* 1(\\.0)?"));
+                .anyMatch(it -> it.matches("grpc_server_started_total.*\"Alarm\".* 1"));
     }
 }

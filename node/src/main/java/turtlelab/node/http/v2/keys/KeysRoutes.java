@@ -77,7 +77,8 @@ public final class KeysRoutes {
         var interest = new V2Interest(request.path(), flags.recursive());
         var order = new Watcher.Order(interest, from(request, view.index()), flags.stream());
         if (view.next(interest, order.from()) instanceof V2Next.Cleared(var error)) {
-            send(ctx, KeysReply.result(replica, error, false, time.now()));
+            var reply = KeysReply.result(replica, error, false, time.now());
+            send(ctx, service.requests().answered(ctx.req().getMethod(), reply));
         } else {
             watches.start(ctx, view, order);
         }

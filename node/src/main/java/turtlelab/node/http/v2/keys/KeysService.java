@@ -23,6 +23,7 @@ public final class KeysService {
     private final Time time;
     private final V2Guard guard;
     private final ReadCounts reads;
+    private final RequestCounts requests = new RequestCounts();
 
     public KeysService(Replica replica, Time time, V2Guard guard, ReadCounts reads) {
         this.replica = replica;
@@ -72,12 +73,26 @@ public final class KeysService {
                             KeysReply.refused(
                                     replica, V2Code.UNAUTHORIZED, "Insufficient credentials"));
             case KeysParameters.Checked.Good(var request) ->
-                    switch (method) {
-                        case "PUT" -> write(request, KeysCommands.put(request, time.now()));
-                        case "POST" -> write(request, KeysCommands.post(request, time.now()));
-                        case "DELETE" -> write(request, KeysCommands.delete(request));
-                        default -> read(request);
-                    };
+                    serve(method, request);
+        };
+    }
+
+    /** What was asked here, and what of it failed. */
+    public RequestCounts requests() {
+        return requests;
+    }
+
+    private Answer serve(String method, KeysRequest request) {
+        var flags = request.flags();
+        var counted = flags.quorum() && method.equals("GET") ? "QGET" : method;
+        if (!flags.waiting()) {
+            requests.received(counted);
+        }
+        return switch (method) {
+            case "PUT" -> write(counted, request, KeysCommands.put(request, time.now()));
+            case "POST" -> write(counted, request, KeysCommands.post(request, time.now()));
+            case "DELETE" -> write(counted, request, KeysCommands.delete(request));
+            default -> read(counted, request);
         };
     }
 
@@ -93,16 +108,16 @@ public final class KeysService {
                 new V2Guard.Reach(question.key(), request.flags().recursive(), !question.isRead()));
     }
 
-    private Answer read(KeysRequest request) {
+    private Answer read(String method, KeysRequest request) {
         var flags = request.flags();
         if (flags.waiting() && !flags.quorum()) { // A quorum read never waits, as in etcd.
             return new Answer.Events(request);
         }
         if (!flags.quorum()) {
-            return new Answer.Ready(get(request));
+            return new Answer.Ready(requests.answered(method, get(request)));
         }
         return new Answer.Later(
-                replica.readPoint().thenApply(point -> () -> confirmed(point, request)));
+                replica.readPoint().thenApply(point -> () -> requests.answered(method, confirmed(point, request))));
     }
 
     private KeysReply confirmed(Outcome.ReadPoint point, KeysRequest request) {
@@ -119,10 +134,10 @@ public final class KeysService {
         return KeysReply.result(replica, result, false, time.now());
     }
 
-    private Answer write(KeysRequest request, V2Command command) {
+    private Answer write(String method, KeysRequest request, V2Command command) {
         return new Answer.Later(
                 replica.execute(new Command.V2(command))
-                        .thenApply(outcome -> () -> written(outcome, request)));
+                        .thenApply(outcome -> () -> requests.answered(method, written(outcome, request))));
     }
 
     private KeysReply written(Outcome outcome, KeysRequest request) {

@@ -1,0 +1,55 @@
+package turtlelab.node.http.v2.keys;
+
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import turtlelab.node.base.Count;
+import turtlelab.node.http.figures.Page;
+
+/**
+ * Requests for v2 keys that were understood and allowed, and those of them that failed, as etcd
+ * tells them at {@code etcd_http_…}. Any thread.
+ */
+public final class RequestCounts {
+    private static final int FIRST_FAILURE = 400;
+
+    private final Map<String, Count> received = new ConcurrentHashMap<>();
+    private final Map<Failure, Count> failed = new ConcurrentHashMap<>();
+
+    private record Failure(String method, int status) {}
+
+    void received(String method) {
+        received.computeIfAbsent(method, _ -> new Count()).one();
+    }
+
+    /** Gives the reply back. */
+    KeysReply answered(String method, KeysReply reply) {
+        if (reply.status() >= FIRST_FAILURE) {
+            failed.computeIfAbsent(new Failure(method, reply.status()), _ -> new Count()).one();
+        }
+        return reply;
+    }
+
+    /** Joins a page, once. */
+    public void addTo(Page page) {
+        page.counters(
+                "etcd_http_received_total",
+                "Counter of requests received into the system (successfully parsed and authd).",
+                values ->
+                        received.forEach(
+                                (method, count) -> values.call((double) count.sum(), method)),
+                "method");
+        page.counters(
+                "etcd_http_failed_total",
+                "Counter of handle failures of requests (non-watches), by method (GET/PUT etc.) and"
+                        + " code (400, 500 etc.).",
+                values ->
+                        failed.forEach(
+                                (it, count) ->
+                                        values.call(
+                                                (double) count.sum(),
+                                                it.method,
+                                                Integer.toString(it.status))),
+                "method",
+                "code");
+    }
+}
