@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /** Speaks gRPC in protobuf's text form. */
-final class GrpcParty implements AutoCloseable {
+public final class GrpcParty implements AutoCloseable {
     private static final int SECONDS = 20;
     private static final int LARGEST_ANSWER = 16 << 20;
 
     private final ManagedChannel channel;
 
-    GrpcParty(InetSocketAddress server) {
+    public GrpcParty(InetSocketAddress server) {
         channel =
                 NettyChannelBuilder.forAddress(server)
                         .usePlaintext()
@@ -32,7 +32,7 @@ final class GrpcParty implements AutoCloseable {
     }
 
     /** One question, one answer or several; what it ended with where that is not OK. */
-    String unary(String call, String request) throws Exception {
+    public String unary(String call, String request) throws Exception {
         var open = open(call, new Metadata());
         open.send(request);
         open.halfClose();
@@ -40,7 +40,7 @@ final class GrpcParty implements AutoCloseable {
     }
 
     /** A call that stays open. */
-    Open open(String call, Metadata headers) {
+    public Open open(String call, Metadata headers) {
         return new Open(EtcdWords.method(call), channel, headers);
     }
 
@@ -50,7 +50,7 @@ final class GrpcParty implements AutoCloseable {
     }
 
     /** A call under way. Its answers are lines; the last one tells how it ended. */
-    static final class Open implements Line {
+    public static final class Open implements Line {
         private final MethodDescriptor method;
         private final ClientCall<Message, Message> call;
         private final LinkedBlockingQueue<String> answers = new LinkedBlockingQueue<>();

@@ -3,7 +3,7 @@ package turtlelab.node.oracle;
 import org.jspecify.annotations.Nullable;
 
 /** An open stream to a server: requests go in, answers come out in lines. */
-interface Line {
+public interface Line {
     /** One more request. */
     void send(String request) throws Exception;
 

@@ -1,0 +1,82 @@
+package turtlelab.node.oracle.random;
+
+import static org.assertj.core.api.Assertions.fail;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.base.Thorough;
+import turtlelab.node.base.Closer;
+import turtlelab.node.oracle.RealEtcd;
+import turtlelab.node.oracle.WholeNode;
+
+/**
+ * A node and a real etcd answer random sequences of requests alike. A sequence on which they differ
+ * is shrunk and shown. {@code -Drandom.first=N -Drandom.seeds=N} plays others.
+ */
+class RandomRequestsTest {
+    private static final long FIRST = Long.getLong("random.first", 1);
+    private static final long SEEDS = Long.getLong("random.seeds", Thorough.times(2, 12));
+    private static final Duration LONGEST_SHRINKING = Duration.ofMinutes(2);
+
+    /** One member elects itself sooner so. */
+    private static final String[] QUICK = {"--heartbeat-interval=20", "--election-timeout=200"};
+
+    private static final Closer OPENED = new Closer();
+    private static Pair pair;
+
+    @BeforeAll
+    static void start(@TempDir Path folder) throws Exception {
+        RealEtcd.assumeInstalled();
+        var etcd = OPENED.add(RealEtcd.start(Files.createDirectory(folder.resolve("e")), QUICK));
+        var node = OPENED.add(WholeNode.start(folder, QUICK));
+        pair = new Pair(OPENED.add(new Side(etcd)), OPENED.add(new Side(node)));
+    }
+
+    @AfterAll
+    static void stop() throws Exception {
+        OPENED.close();
+    }
+
+    @Test
+    void keysTransactionsLeasesAndWatchesOfV3AreAnsweredAlike() throws Exception {
+        compare(Sequences::v3);
+    }
+
+    @Test
+    void keysAndWatchesOfV2AreAnsweredAlike() throws Exception {
+        compare(Sequences::v2);
+    }
+
+    private static void compare(LongFunction<List<Request>> sequences) throws Exception {
+        for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
+            var sequence = sequences.apply(seed);
+            var whole = pair.play(sequence);
+            if (whole.differs()) {
+                var least = pair.play(shrunk(sequence.subList(0, whole.played())));
+                fail(
+                        "etcd and turtled differ; again with -Drandom.first=%d -Drandom.seeds=1%n%s",
+                        seed, (least.differs() ? least : whole).text());
+            }
+        }
+    }
+
+    private static List<Request> shrunk(List<Request> failing) {
+        long deadline = System.nanoTime() + LONGEST_SHRINKING.toNanos();
+        return new Shrinker(less -> System.nanoTime() < deadline && differs(less)).shrink(failing);
+    }
+
+    private static boolean differs(List<Request> sequence) {
+        try {
+            return pair.play(sequence).differs();
+        } catch (Exception e) {
+            throw new IllegalStateException("a server failed at " + sequence, e);
+        }
+    }
+}
