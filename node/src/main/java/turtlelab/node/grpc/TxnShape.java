@@ -8,7 +8,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What only the wire form of a transaction tells: unknown words, and whether its reads may be stale.
+ * What only the wire form of a transaction tells: unknown words, and whether its reads may be
+ * stale.
  */
 final class TxnShape {
     /** The compare target that the library's enum does not know yet. */

@@ -13,8 +13,8 @@ import turtlelab.node.tls.Line;
 
 /**
  * The server of HTTP/1, which is Javalin on Jetty: started when the first connection wants it, or
- * when the node has time. It is a quarter of the work of a node's start, and many a node is only ever asked by gRPC.
- * Connections that come while it starts wait for it, a bounded number of them.
+ * when the node has time. It is a quarter of the work of a node's start, and many a node is only
+ * ever asked by gRPC. Connections that come while it starts wait for it, a bounded number of them.
  *
  * <p>Connections are taken by any thread; closed by one.
  */

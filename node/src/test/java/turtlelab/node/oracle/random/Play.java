@@ -63,7 +63,10 @@ final class Play implements AutoCloseable {
 
     private boolean answerAlike(Request request) throws Exception {
         var body = resolved(request);
-        lines.add(request.target() + (request.door() == Request.Door.V2_WATCH ? " wait " : " ") + body);
+        lines.add(
+                request.target()
+                        + (request.door() == Request.Door.V2_WATCH ? " wait " : " ")
+                        + body);
         return switch (request.door()) {
             case CALL -> call(request.target(), body);
             case WATCH_STREAM -> watch(body);

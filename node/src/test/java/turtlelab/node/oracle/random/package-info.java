@@ -1,4 +1,6 @@
-/** Random sequences of requests for a node and a real etcd, and the shortest that tells them apart. */
+/**
+ * Random sequences of requests for a node and a real etcd, and the shortest that tells them apart.
+ */
 @NullMarked
 package turtlelab.node.oracle.random;
 

@@ -72,8 +72,7 @@ public final class KeysService {
                     new Answer.Ready(
                             KeysReply.refused(
                                     replica, V2Code.UNAUTHORIZED, "Insufficient credentials"));
-            case KeysParameters.Checked.Good(var request) ->
-                    serve(method, request);
+            case KeysParameters.Checked.Good(var request) -> serve(method, request);
         };
     }
 
@@ -117,7 +116,12 @@ public final class KeysService {
             return new Answer.Ready(requests.answered(method, get(request)));
         }
         return new Answer.Later(
-                replica.readPoint().thenApply(point -> () -> requests.answered(method, confirmed(point, request))));
+                replica.readPoint()
+                        .thenApply(
+                                point ->
+                                        () ->
+                                                requests.answered(
+                                                        method, confirmed(point, request))));
     }
 
     private KeysReply confirmed(Outcome.ReadPoint point, KeysRequest request) {
@@ -137,7 +141,11 @@ public final class KeysService {
     private Answer write(String method, KeysRequest request, V2Command command) {
         return new Answer.Later(
                 replica.execute(new Command.V2(command))
-                        .thenApply(outcome -> () -> requests.answered(method, written(outcome, request))));
+                        .thenApply(
+                                outcome ->
+                                        () ->
+                                                requests.answered(
+                                                        method, written(outcome, request))));
     }
 
     private KeysReply written(Outcome outcome, KeysRequest request) {
