@@ -32,6 +32,7 @@ import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.grpc.stream.LeaderRequired;
 import turtlelab.node.grpc.stream.SoundData;
 import turtlelab.node.http.health.Health;
+import turtlelab.node.http.health.Lull;
 import turtlelab.node.lease.queue.Queues;
 import turtlelab.node.state.auth.Demand;
 

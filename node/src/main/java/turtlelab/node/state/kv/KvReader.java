@@ -80,9 +80,6 @@ final class KvReader {
     record Moment(long revision, long compacted) {
         /** Why a read at a revision (0 or less for now) is refused. */
         Optional<Rejection> refusal(long asked) {
-            if (asked == RangeOptions.BEFORE_HISTORY) {
-                return Optional.of(Rejection.COMPACTED);
-            }
             if (asked > revision) {
                 return Optional.of(Rejection.FUTURE_REVISION);
             }

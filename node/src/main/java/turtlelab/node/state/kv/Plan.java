@@ -39,7 +39,9 @@ record Plan(List<Step> steps) {
             var refusal =
                     switch (step) {
                         case Single(Operation.Range(_, var options)) ->
-                                moment.refusal(options.revision());
+                                options.revision() == RangeOptions.BEFORE_HISTORY
+                                        ? Optional.of(Rejection.COMPACTED)
+                                        : moment.refusal(options.revision());
                         case Single _ -> Optional.<Rejection>empty();
                         case Branch(_, var inner) -> inner.refuseRanges(moment);
                     };

@@ -1,4 +1,4 @@
-package turtlelab.node.http;
+package turtlelab.node.http.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

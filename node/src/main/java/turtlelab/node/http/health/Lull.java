@@ -1,4 +1,4 @@
-package turtlelab.node.http;
+package turtlelab.node.http.health;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
@@ -10,7 +10,7 @@ import turtlelab.node.base.work.Duty;
  * must slow neither its start nor its first clients. Processor time tells, since it knows of every
  * door, and of the compiler too.
  */
-final class Lull {
+public final class Lull {
     private static final Duration WHILE = Duration.ofSeconds(2);
 
     /** A tenth of one processor; heartbeats and probes take far less. */
@@ -31,7 +31,7 @@ final class Lull {
     }
 
     /** Does something once, in the first lull of this process. */
-    static Duty then(BooleanSupplier ready, Runnable work) {
+    public static Duty then(BooleanSupplier ready, Runnable work) {
         var lull = new Lull(ready, Lull::processorTime);
         return Duty.start(
                 "lull",
