@@ -32,6 +32,7 @@ import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.grpc.stream.LeaderRequired;
 import turtlelab.node.grpc.stream.SoundData;
 import turtlelab.node.http.health.Health;
+import turtlelab.node.http.health.Lull;
 import turtlelab.node.lease.queue.Queues;
 import turtlelab.node.state.auth.Demand;
 
@@ -115,6 +116,7 @@ public final class ClientPort implements AutoCloseable {
                                     new Port("client", settings.addresses(), time),
                                     routes -> doors(rpc, settings, plain.door(routes)),
                                     config -> http.get().addTo(config, more)));
+            opening.add(Lull.then(health::isServing, front::prepareHttp));
             if (!settings.metrics().all().isEmpty()) {
                 opening.add(
                         PortFront.open(

@@ -39,7 +39,9 @@ record Plan(List<Step> steps) {
             var refusal =
                     switch (step) {
                         case Single(Operation.Range(_, var options)) ->
-                                moment.refusal(options.revision());
+                                options.revision() == RangeOptions.BEFORE_HISTORY
+                                        ? Optional.of(Rejection.COMPACTED)
+                                        : moment.refusal(options.revision());
                         case Single _ -> Optional.<Rejection>empty();
                         case Branch(_, var inner) -> inner.refuseRanges(moment);
                     };
@@ -56,7 +58,10 @@ record Plan(List<Step> steps) {
         for (var step : steps) {
             answers.add(
                     switch (step) {
-                        case Single(Operation.Range range) -> reader.range(range, moment);
+                        case Single(Operation.Range range) -> {
+                            reader.tally().range();
+                            yield reader.range(range, moment);
+                        }
                         case Single _ ->
                                 throw new IllegalArgumentException("not a read-only transaction");
                         case Branch(var succeeded, var inner) ->
