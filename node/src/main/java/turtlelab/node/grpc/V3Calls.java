@@ -24,6 +24,7 @@ import java.util.stream.Stream;
 import turtlelab.node.consensus.Role;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.AccountReads;
+import turtlelab.node.grpc.auth.AuthStatus;
 import turtlelab.node.grpc.auth.Guard;
 import turtlelab.node.grpc.auth.UsersCall;
 import turtlelab.node.grpc.lease.LeaseCalls;
@@ -87,6 +88,7 @@ public final class V3Calls {
                 rpc(AuthGrpc.getAuthenticateMethod(), "/auth/authenticate", calls.login()),
                 rpc(AuthGrpc.getAuthEnableMethod(), "/auth/enable", calls::enable),
                 rpc(AuthGrpc.getAuthDisableMethod(), "/auth/disable", calls::disable),
+                rpc(AuthStatus.method(), "/auth/status", reads::status),
                 rpc(AuthGrpc.getUserAddMethod(), "/auth/user/add", calls::addUser),
                 rpc(AuthGrpc.getUserGetMethod(), "/auth/user/get", reads::user),
                 rpc(AuthGrpc.getUserListMethod(), "/auth/user/list", reads::users),

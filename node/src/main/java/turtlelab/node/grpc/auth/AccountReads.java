@@ -1,6 +1,7 @@
 package turtlelab.node.grpc.auth;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.DynamicMessage;
 import io.etcd.jetcd.api.AuthRoleGetRequest;
 import io.etcd.jetcd.api.AuthRoleGetResponse;
 import io.etcd.jetcd.api.AuthRoleListRequest;
@@ -58,6 +59,10 @@ public record AccountReads(Guard guard) {
                 asker,
                 Demand.Rank.ROOT,
                 all -> Reply.ok(answer.setHeader(header()).addAllRoles(all.roleNames()).build()));
+    }
+
+    public CompletableFuture<Reply<DynamicMessage>> status(DynamicMessage request, Asker asker) {
+        return read(asker, Demand.Rank.ROOT, all -> Reply.ok(AuthStatus.response(header(), all)));
     }
 
     private Reply<AuthRoleGetResponse> told(Accounts all, String name) {

@@ -31,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.node.app.TestNode;
+import turtlelab.node.grpc.auth.AuthStatus;
 import turtlelab.node.grpc.lease.LeaseListing;
 
 @DisplayName("CVE-2026-33413: every call with every right, through both doors")
@@ -49,7 +50,7 @@ class EveryCallTest {
                                             AuthGrpc.getServiceDescriptor())
                                     .flatMap(it -> it.getMethods().stream())
                                     .filter(it -> !it.equals(WatchGrpc.getProgressMethod())),
-                            Stream.of(LeaseListing.method()))
+                            Stream.of(LeaseListing.method(), AuthStatus.method()))
                     .collect(Collectors.toMap(MethodDescriptor::getBareMethodName, it -> it));
 
     private static final Map<String, Visitor> VISITORS = new LinkedHashMap<>();

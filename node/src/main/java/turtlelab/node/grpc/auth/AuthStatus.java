@@ -1,0 +1,37 @@
+package turtlelab.node.grpc.auth;
+
+import static turtlelab.node.grpc.newer.NewerCall.field;
+
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
+import com.google.protobuf.DynamicMessage;
+import io.etcd.jetcd.api.AuthGrpc;
+import io.etcd.jetcd.api.ResponseHeader;
+import io.grpc.MethodDescriptor;
+import java.util.List;
+import turtlelab.node.grpc.newer.NewerCall;
+import turtlelab.node.state.auth.Accounts;
+
+/** The call of etcd 3.5 that tells whether authentication is on. */
+public final class AuthStatus {
+    private static final NewerCall CALL =
+            NewerCall.of(
+                    AuthGrpc.SERVICE_NAME,
+                    "AuthStatus",
+                    List.of(
+                            field("enabled", 2, Type.TYPE_BOOL),
+                            field("authRevision", 3, Type.TYPE_UINT64)));
+
+    private AuthStatus() {}
+
+    /** {@code etcdserverpb.Auth/AuthStatus}. */
+    public static MethodDescriptor<DynamicMessage, DynamicMessage> method() {
+        return CALL.method();
+    }
+
+    static DynamicMessage response(ResponseHeader header, Accounts accounts) {
+        return CALL.answer(header)
+                .setField(CALL.response().findFieldByNumber(2), accounts.enabled())
+                .setField(CALL.response().findFieldByNumber(3), accounts.revision())
+                .build();
+    }
+}
