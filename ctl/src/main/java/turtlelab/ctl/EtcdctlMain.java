@@ -6,8 +6,8 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.flag.FlagFailure;
 import turtlelab.ctl.flag.GoFlags;
@@ -27,8 +27,6 @@ import turtlelab.join.base.Streams;
 public final class EtcdctlMain {
 
     private static final int INTERRUPTED = 130;
-    private static final Set<String> GROUPS =
-            Set.of("member", "endpoint", "lease", "alarm", "snapshot", "check", "completion");
 
     private final Setting setting;
     private final Streams streams;
@@ -173,7 +171,7 @@ public final class EtcdctlMain {
 
     /** A command that has only commands below it, of which none, or an unknown one, was called. */
     private static boolean isGroup(List<String> called) {
-        return GROUPS.contains(called.getFirst());
+        return Stream.of(V3Verb.values()).anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
     }
 
     private static boolean isHelp(String word) {

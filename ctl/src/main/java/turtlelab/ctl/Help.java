@@ -34,7 +34,8 @@ final class Help {
               compaction REVISION            alarm list|disarm   defrag
               snapshot save|status|restore FILE
               make-mirror DESTINATION        check perf|datascale
-              user add|delete|get|list|passwd|grant-role|revoke-role    auth enable|disable
+              user add|delete|get|list|passwd|grant-role|revoke-role
+              auth enable|disable|status
               role add|delete|get|list|grant-permission|revoke-permission
               completion bash|zsh|fish|powershell
 

@@ -6,10 +6,14 @@ import java.util.stream.Collectors;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.join.base.Spelling;
 
-/** Commands that etcdctl does not know, or that we do not know yet. */
+/** Commands that etcdctl does not know, and the one that cannot exist here. */
 final class Unknown {
 
     private static final int NEAR = 2;
+
+    private static final String MIGRATE =
+            "Error: migrate rewrites the files of a stopped etcd, and a turtled has other files:"
+                    + " read v2 keys with `ETCDCTL_API=2 etcdctl get` and write them with `put`";
 
     private static final List<String> V3 =
             List.of(
@@ -46,8 +50,8 @@ final class Unknown {
 
     /** Why a v3 command cannot be done. */
     static CtlFailure v3(String verb) {
-        if (V3.contains(verb)) {
-            return later(verb);
+        if (verb.equals("migrate")) {
+            return new CtlFailure(1, MIGRATE);
         }
         var error = "Error: unknown command \"%s\" for \"etcdctl\"".formatted(verb);
         var near =
@@ -58,10 +62,6 @@ final class Unknown {
         var hint = near.isEmpty() ? "" : "\n\nDid you mean this?\n" + near;
         return new CtlFailure(
                 1, error + hint + "\nRun 'etcdctl --help' for usage.\n" + error + hint);
-    }
-
-    private static CtlFailure later(String verb) {
-        return new CtlFailure(1, "Error: " + verb + " is not built yet");
     }
 
     private static boolean isNear(String typed, String known) {

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -22,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Streams;
+import turtlelab.join.base.Thorough;
 
 /** Mirrors within one real etcd, from one prefix to another; the original makes one beside ours. */
 class MirrorTest {
@@ -69,9 +71,13 @@ class MirrorTest {
     }
 
     private void mirror(String... flags) {
+        mirrorTo(etcd.url(), flags);
+    }
+
+    private void mirrorTo(String destination, String... flags) {
         var out = new PrintStream(said, true, UTF_8);
         var streams = new Streams(InputStream.nullInputStream(), out, out);
-        var words = words("make-mirror", etcd.url());
+        var words = words("make-mirror", destination);
         words.addAll(List.of(flags));
         ends.add(Thread.ofVirtual().start(() -> EtcdctlMain.run(words, streams, V3))::interrupt);
     }
@@ -120,6 +126,33 @@ class MirrorTest {
         run("", "put", "deep/b/1", "one");
         mirror("--prefix", "deep/", "--no-dest-prefix");
         awaitHeld("b/", "1 one");
+    }
+
+    @Test
+    void fromARevisionOnOnlyChangesAreCopied() throws Exception {
+        run("", "put", "r/old", "1");
+        var put = run("", "put", "r/new", "2", "-w", "json");
+        var revision = put.replaceFirst("(?s).*\"revision\":(\\d+).*", "$1");
+        mirror("--prefix", "r/", "--dest-prefix", "s/", "--rev", revision);
+        awaitHeld("s/", "new 2");
+    }
+
+    @Test
+    void theDestinationHasAUserOfItsOwn(@TempDir Path other) throws Exception {
+        Thorough.only("starts a second etcd");
+        try (var guarded = RealEtcd.start(other)) {
+            var there = "--endpoints=" + guarded.url();
+            Ran.ours(V3, there, "user", "add", "root:pw");
+            assertThat(Ran.ours(V3, there, "auth", "enable").exitCode()).isZero();
+            run("", "put", "u/1", "one");
+            mirrorTo(guarded.url(), "--prefix=u/", "--dest-user=root", "--dest-password=pw");
+            BooleanSupplier isThere =
+                    () -> Ran.ours(V3, there, "--user=root:pw", "get", "u/1").out().contains("one");
+            var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
+            assertThat(deadline.await(Duration.ofMillis(50), isThere::getAsBoolean))
+                    .as(said.toString(UTF_8))
+                    .isTrue();
+        }
     }
 
     /** The original fails here: a deletion of a range is one revision, however many keys it has. */

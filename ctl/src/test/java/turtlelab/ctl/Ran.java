@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
+import java.nio.charset.Charset;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,12 @@ public record Ran(int exitCode, String out, String err) {
 
     /** Runs ours, in this process. */
     public static Ran ours(Map<String, String> environment, String input, List<String> words) {
+        return ours(environment, input, words, UTF_8);
+    }
+
+    /** The same, its output read in this charset: ISO 8859-1 keeps every byte. */
+    public static Ran ours(
+            Map<String, String> environment, String input, List<String> words, Charset charset) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
         var streams =
@@ -36,7 +43,7 @@ public record Ran(int exitCode, String out, String err) {
                 Thread.ofVirtual()
                         .start(() -> exit.complete(EtcdctlMain.run(words, streams, environment)));
         endIn(LIMIT, thread);
-        return new Ran(exit.join(), out.toString(UTF_8), err.toString(UTF_8));
+        return new Ran(exit.join(), out.toString(charset), err.toString(UTF_8));
     }
 
     private static void endIn(Duration limit, Thread thread) {
@@ -58,6 +65,13 @@ public record Ran(int exitCode, String out, String err) {
     /** Runs Debian's. */
     public static Ran debians(Map<String, String> environment, String input, List<String> words)
             throws InterruptedException {
+        return debians(environment, input, words, UTF_8);
+    }
+
+    /** The same, its output read in this charset. */
+    public static Ran debians(
+            Map<String, String> environment, String input, List<String> words, Charset charset)
+            throws InterruptedException {
         var command = new ArrayList<>(List.of(RealEtcd.ETCDCTL.toString()));
         command.addAll(words);
         var builder = new ProcessBuilder(command);
@@ -72,7 +86,7 @@ public record Ran(int exitCode, String out, String err) {
             }
             var err = new StringBuilder();
             var reader = Thread.ofVirtual().start(() -> err.append(text(process.getErrorStream())));
-            var out = text(process.getInputStream());
+            var out = new String(process.getInputStream().readAllBytes(), charset);
             reader.join();
             return new Ran(process.waitFor(), out, err.toString());
         } catch (IOException e) {

@@ -124,6 +124,10 @@ public interface Display {
         throw unsupported();
     }
 
+    default void authStatus(AuthStatus status) {
+        throw unsupported();
+    }
+
     private CtlFailure unsupported() {
         return new CtlFailure(BAD_FEATURE, "Error: " + name() + " not supported as output format");
     }

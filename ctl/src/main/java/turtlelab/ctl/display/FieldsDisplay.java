@@ -241,4 +241,11 @@ public final class FieldsDisplay implements Display {
             }
         }
     }
+
+    @Override
+    public void authStatus(AuthStatus status) {
+        header(status.header());
+        field("Enabled", status.enabled());
+        unsigned("AuthRevision", status.revision());
+    }
 }

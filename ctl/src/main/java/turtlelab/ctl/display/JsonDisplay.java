@@ -225,4 +225,11 @@ public final class JsonDisplay implements Display {
     public void accounts(Message response, List<String> lines) {
         write(response);
     }
+
+    @Override
+    public void authStatus(AuthStatus status) {
+        var enabled = status.enabled() ? ",\"enabled\":true" : "";
+        var revision = status.revision() == 0 ? "" : ",\"authRevision\":" + status.revision();
+        out.println("{\"header\":" + GoJson.of(status.header()) + enabled + revision + "}");
+    }
 }

@@ -238,4 +238,12 @@ public final class SimpleDisplay implements Display {
     public void accounts(Message response, List<String> lines) {
         lines.forEach(out::println);
     }
+
+    @Override
+    public void authStatus(AuthStatus status) {
+        out.println("Authentication Status: " + status.enabled());
+        if (status.revision() != 0) {
+            out.println("AuthRevision: " + status.revision());
+        }
+    }
 }

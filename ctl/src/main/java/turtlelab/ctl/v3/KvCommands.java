@@ -6,6 +6,7 @@ import io.etcd.jetcd.api.TxnRequest;
 import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.display.Display;
+import turtlelab.ctl.display.FieldsDisplay;
 import turtlelab.ctl.display.SimpleDisplay;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.flag.Flags;
@@ -30,6 +31,9 @@ final class KvCommands {
     RangeResponse get(Flags flags, Display display) throws CallFailed {
         var request = KvRequests.get(flags);
         var response = cluster.read(channel -> KVGrpc.newBlockingStub(channel).range(request));
+        if (flags.isOn("count-only") && !(display instanceof FieldsDisplay)) {
+            throw Failures.badArguments("--count-only is only for `--write-out=fields`");
+        }
         if (flags.isOn("print-value-only") && !(display instanceof SimpleDisplay)) {
             throw new CtlFailure(
                     Failures.BAD_ARGUMENTS,

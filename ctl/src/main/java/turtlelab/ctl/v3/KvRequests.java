@@ -29,6 +29,9 @@ final class KvRequests {
                     "get command needs one argument as key and an optional argument as range_end");
         }
         var range = range(flags);
+        if (flags.isOn("keys-only") && flags.isOn("count-only")) {
+            throw notBoth("keys-only", "count-only");
+        }
         return RangeRequest.newBuilder()
                 .setSerializable(isSerializable(flags))
                 .setKey(range.from())
@@ -38,6 +41,11 @@ final class KvRequests {
                 .setSortTarget(target(flags))
                 .setSortOrder(order(flags))
                 .setKeysOnly(flags.isOn("keys-only"))
+                .setCountOnly(flags.isOn("count-only"))
+                .setMinCreateRevision(flags.number("min-create-rev", 0))
+                .setMaxCreateRevision(flags.number("max-create-rev", 0))
+                .setMinModRevision(flags.number("min-mod-rev", 0))
+                .setMaxModRevision(flags.number("max-mod-rev", 0))
                 .build();
     }
 
@@ -77,6 +85,12 @@ final class KvRequests {
         return new CtlFailure(BAD_FEATURE, "Error: " + text);
     }
 
+    private static CtlFailure notBoth(String one, String other) {
+        return Failures.badArguments(
+                "`--%s` and `--%s` cannot be set at the same time, choose one"
+                        .formatted(one, other));
+    }
+
     static DeleteRangeRequest delete(Flags flags) {
         var words = flags.words();
         if (words.isEmpty() || words.size() > 2) {
@@ -95,8 +109,7 @@ final class KvRequests {
         boolean isPrefix = flags.isOn("prefix");
         boolean isFrom = flags.isOn("from-key");
         if (isPrefix && isFrom) {
-            throw Failures.badArguments(
-                    "`--prefix` and `--from-key` cannot be set at the same time, choose one");
+            throw notBoth("prefix", "from-key");
         }
         boolean hasEnd = flags.words().size() > 1;
         if (hasEnd && (isPrefix || isFrom)) {

@@ -24,7 +24,7 @@ public final class V3Flags {
     public static final List<FlagSpec> GLOBAL =
             List.of(
                     FlagSpec.text(GlobalFlags.ENDPOINTS, "host:port or URLs, separated by commas"),
-                    FlagSpec.text(WRITE_OUT, "simple, fields, json or table").or('w'),
+                    FlagSpec.text(WRITE_OUT, "simple, fields, json, protobuf or table").or('w'),
                     FlagSpec.onOff(HEX, "write keys and values in hexadecimal"),
                     FlagSpec.duration(DIAL_TIMEOUT, "limit of connecting (2s)"),
                     FlagSpec.duration(COMMAND_TIMEOUT, "limit of the command (5s)"),

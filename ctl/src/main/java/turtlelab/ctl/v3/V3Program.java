@@ -8,6 +8,7 @@ import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.display.Display;
 import turtlelab.ctl.display.FieldsDisplay;
 import turtlelab.ctl.display.JsonDisplay;
+import turtlelab.ctl.display.ProtobufDisplay;
 import turtlelab.ctl.display.SimpleDisplay;
 import turtlelab.ctl.display.TableDisplay;
 import turtlelab.ctl.flag.CtlFailure;
@@ -117,13 +118,7 @@ public final class V3Program {
                             .run(flags, rest, environment);
             case LOCK -> new LockCommand(connections, streams, time).run(flags, display);
             case ELECT -> new ElectCommand(connections, display, time).run(flags, streams.err());
-            case MAKE_MIRROR ->
-                    new MirrorCommand(
-                                    connections,
-                                    connections.with(new AccessFlags(flags).toDestination())::to,
-                                    streams.out(),
-                                    time)
-                            .run(flags);
+            case MAKE_MIRROR -> mirror(flags, connections);
             case CHECK_PERF -> new CheckCommands(connections, streams, time).perf(flags);
             case CHECK_DATASCALE ->
                     new CheckCommands(connections, streams, time)
@@ -172,13 +167,18 @@ public final class V3Program {
         }
     }
 
+    private void mirror(Flags flags, Connections source) throws CallFailed, InterruptedException {
+        var destination = source.with(new AccessFlags(flags).toDestination(new Prompt(streams)));
+        new MirrorCommand(source, destination::to, streams.out(), time).run(flags);
+    }
+
     private static void defragment(
             Flags flags, MaintenanceCommands upkeep, EndpointCommands endpoints) {
         if (flags.has("data-dir")) {
             throw new CtlFailure(
                     Failures.FAILED,
-                    "Error: defrag --data-dir is not built: start the member and defragment it,"
-                            + " it goes on serving meanwhile");
+                    "Error: only a running member defragments its files: start it and leave out"
+                            + " --data-dir; it goes on serving meanwhile");
         }
         upkeep.defragment(endpoints.of(flags));
     }
@@ -217,6 +217,7 @@ public final class V3Program {
                             streams, flags.isOn(V3Flags.HEX), flags.isOn("print-value-only"));
             case "fields" -> new FieldsDisplay(streams.out());
             case "json" -> new JsonDisplay(streams.out());
+            case "protobuf" -> new ProtobufDisplay(streams.out());
             case "table" -> new TableDisplay(streams.out());
             default ->
                     throw new CtlFailure(Display.BAD_FEATURE, "Error: unsupported output format");

@@ -21,12 +21,18 @@ public enum V3Verb {
             FlagSpec.onOff("prefix", "all keys that begin so"),
             FlagSpec.onOff("from-key", "all keys from this one on"),
             FlagSpec.number("rev", "as of this revision"),
+            FlagSpec.number("min-create-rev", "only keys made in this revision or later"),
+            FlagSpec.number("max-create-rev", "only keys made in this revision or earlier"),
+            FlagSpec.number("min-mod-rev", "only keys last changed in this revision or later"),
+            FlagSpec.number("max-mod-rev", "only keys last changed in this revision or earlier"),
+            FlagSpec.onOff("count-only", "only how many there are; with -w fields"),
             FlagSpec.onOff("keys-only", "no values"),
             FlagSpec.onOff("print-value-only", "no keys")),
     DEL(
             "del",
             FlagSpec.onOff("prefix", "all keys that begin so"),
             FlagSpec.onOff("prev-kv", "write the pairs as they were"),
+            FlagSpec.onOff("range", "accepted: KEY END is a range without it, too"),
             FlagSpec.onOff("from-key", "all keys from this one on")),
     TXN("txn", FlagSpec.onOff("interactive", "ask for the lines").or('i')),
     WATCH(
@@ -66,7 +72,7 @@ public enum V3Verb {
     DEFRAG(
             "defrag",
             FlagSpec.onOff("cluster", "all members"),
-            FlagSpec.text("data-dir", "not built: a running member needs no help")),
+            FlagSpec.text("data-dir", "refused: only a running member defragments its files")),
     SNAPSHOT_SAVE("snapshot save"),
     SNAPSHOT_STATUS("snapshot status"),
     SNAPSHOT_RESTORE(
@@ -107,15 +113,19 @@ public enum V3Verb {
             FlagSpec.onOff("from-key", "all keys from this one on")),
     AUTH_ENABLE("auth enable"),
     AUTH_DISABLE("auth disable"),
+    AUTH_STATUS("auth status"),
     MAKE_MIRROR(
             "make-mirror",
             FlagSpec.text("prefix", "only keys that begin so"),
+            FlagSpec.number("rev", "only changes from this revision on, no first copy"),
             FlagSpec.text("dest-prefix", "what they begin with over there"),
             FlagSpec.onOff("no-dest-prefix", "leave the prefix out over there"),
             FlagSpec.onOff("dest-insecure-transport", "as --insecure-transport, over there"),
             FlagSpec.text("dest-cacert", "as --cacert, over there"),
             FlagSpec.text("dest-cert", "as --cert, over there"),
-            FlagSpec.text("dest-key", "as --key, over there")),
+            FlagSpec.text("dest-key", "as --key, over there"),
+            FlagSpec.text("dest-user", "as --user, over there"),
+            FlagSpec.text("dest-password", "as --password, over there")),
     CHECK_PERF(
             "check perf",
             FlagSpec.text("load", "s, m, l or xl (s)"),

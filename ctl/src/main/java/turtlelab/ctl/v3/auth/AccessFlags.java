@@ -15,12 +15,12 @@ import turtlelab.join.tls.UnusableFile;
 public record AccessFlags(Flags flags) {
     /** To the cluster; a password that was not given is asked for. */
     public Access access(Prompt prompt) {
-        return access("", login(prompt));
+        return access("", login("", prompt));
     }
 
     /** To where a mirror writes. */
-    public Access toDestination() {
-        return access("dest-", Optional.empty());
+    public Access toDestination(Prompt prompt) {
+        return access("dest-", login("dest-", prompt));
     }
 
     private Access access(String prefix, Optional<Login> login) {
@@ -45,13 +45,14 @@ public record AccessFlags(Flags flags) {
         return flags.text(flag, "");
     }
 
-    private Optional<Login> login(Prompt prompt) {
-        var user = flags.text("user", "");
-        var password = flags.text("password", "");
+    private Optional<Login> login(String prefix, Prompt prompt) {
+        var user = flags.text(prefix + "user", "");
+        var password = flags.text(prefix + "password", "");
         if (!user.isEmpty() && password.isEmpty()) {
             var parts = user.split(":", 2);
             user = parts[0];
-            password = parts.length == 2 ? parts[1] : prompt.secret("Password: ");
+            var question = prefix.isEmpty() ? "Password: " : "Destination Password: ";
+            password = parts.length == 2 ? parts[1] : prompt.secret(question);
         }
         return user.isEmpty() || password.isEmpty()
                 ? Optional.empty()

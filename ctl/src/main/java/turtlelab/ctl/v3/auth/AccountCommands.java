@@ -44,6 +44,7 @@ public final class AccountCommands {
             case ROLE_REVOKE_PERMISSION -> roles.forbid();
             case AUTH_ENABLE -> enable();
             case AUTH_DISABLE -> disable();
+            case AUTH_STATUS -> new StatusCommand(desk).run();
             default -> throw new IllegalArgumentException(verb.words());
         }
     }

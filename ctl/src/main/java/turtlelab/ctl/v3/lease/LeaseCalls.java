@@ -14,47 +14,21 @@ import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
-import io.grpc.MethodDescriptor;
 import io.grpc.Status;
 import io.grpc.stub.ClientCalls;
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.client.GrpcCluster;
+import turtlelab.ctl.client.NewerCall;
 
 /** The calls of etcd's Lease service to a cluster. */
 record LeaseCalls(GrpcCluster cluster) {
 
-    /** jetcd's library does not know this call: its messages are read field by field. */
-    private static final MethodDescriptor<UnknownFieldSet, UnknownFieldSet> LIST =
-            MethodDescriptor.<UnknownFieldSet, UnknownFieldSet>newBuilder()
-                    .setType(MethodDescriptor.MethodType.UNARY)
-                    .setFullMethodName(LeaseGrpc.SERVICE_NAME + "/LeaseLeases")
-                    .setRequestMarshaller(new Anything())
-                    .setResponseMarshaller(new Anything())
-                    .build();
+    private static final NewerCall LIST = new NewerCall(LeaseGrpc.SERVICE_NAME, "LeaseLeases");
 
     /** The leases that the cluster told of. */
     record Listing(ResponseHeader header, List<Long> ids) {}
-
-    private static final class Anything implements MethodDescriptor.Marshaller<UnknownFieldSet> {
-        @Override
-        public InputStream stream(UnknownFieldSet message) {
-            return message.toByteString().newInput();
-        }
-
-        @Override
-        public UnknownFieldSet parse(InputStream stream) {
-            try {
-                return UnknownFieldSet.parseFrom(stream);
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        }
-    }
 
     LeaseGrantResponse grant(long ttlSeconds) throws CallFailed {
         var request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
@@ -88,26 +62,13 @@ record LeaseCalls(GrpcCluster cluster) {
     }
 
     Listing list() throws CallFailed {
-        var response =
-                cluster.read(
-                        channel ->
-                                ClientCalls.blockingUnaryCall(
-                                        channel,
-                                        LIST,
-                                        CallOptions.DEFAULT,
-                                        UnknownFieldSet.getDefaultInstance()));
+        var response = cluster.read(LIST::ask);
         try {
             var ids = new ArrayList<Long>();
             for (var status : response.getField(2).getLengthDelimitedList()) {
-                var id = UnknownFieldSet.parseFrom(status).getField(1).getVarintList();
-                ids.add(id.isEmpty() ? 0 : id.getLast());
+                ids.add(NewerCall.number(UnknownFieldSet.parseFrom(status), 1));
             }
-            var header = response.getField(1).getLengthDelimitedList();
-            return new Listing(
-                    header.isEmpty()
-                            ? ResponseHeader.getDefaultInstance()
-                            : ResponseHeader.parseFrom(header.getLast()),
-                    List.copyOf(ids));
+            return new Listing(NewerCall.header(response), List.copyOf(ids));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalStateException("the cluster's list of leases cannot be read", e);
         }

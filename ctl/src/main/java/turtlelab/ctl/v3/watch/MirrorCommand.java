@@ -66,7 +66,8 @@ public final class MirrorCommand {
         var teller = Thread.ofVirtual().name("mirrored").start(this::tell);
         try (var destination = opener.apply(flags.words().getFirst()).limited()) {
             var copy = Copy.of(flags, destination);
-            long revision = copyAll(copy);
+            long first = flags.number("rev", 0);
+            long revision = first > 1 ? first - 1 : copyAll(copy);
             new Following(
                             source,
                             time,

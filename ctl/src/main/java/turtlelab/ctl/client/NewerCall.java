@@ -1,0 +1,45 @@
+package turtlelab.ctl.client;
+
+import com.google.protobuf.Empty;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.UnknownFieldSet;
+import io.etcd.jetcd.api.ResponseHeader;
+import io.grpc.CallOptions;
+import io.grpc.Channel;
+import io.grpc.MethodDescriptor;
+import io.grpc.protobuf.ProtoUtils;
+import io.grpc.stub.ClientCalls;
+
+/** A call without arguments that jetcd's library does not know: its answer is read by numbers. */
+public record NewerCall(String service, String name) {
+
+    public UnknownFieldSet ask(Channel channel) {
+        var nothing = ProtoUtils.marshaller(Empty.getDefaultInstance());
+        var method =
+                MethodDescriptor.newBuilder(nothing, nothing)
+                        .setType(MethodDescriptor.MethodType.UNARY)
+                        .setFullMethodName(service + "/" + name)
+                        .build();
+        return ClientCalls.blockingUnaryCall(
+                        channel, method, CallOptions.DEFAULT, Empty.getDefaultInstance())
+                .getUnknownFields();
+    }
+
+    /** The first field of every answer. */
+    public static ResponseHeader header(UnknownFieldSet answer) {
+        var given = answer.getField(1).getLengthDelimitedList();
+        try {
+            return given.isEmpty()
+                    ? ResponseHeader.getDefaultInstance()
+                    : ResponseHeader.parseFrom(given.getLast());
+        } catch (InvalidProtocolBufferException e) {
+            throw new IllegalStateException("the header of the cluster's answer is damaged", e);
+        }
+    }
+
+    /** A number or a truth; zeros are not sent. */
+    public static long number(UnknownFieldSet message, int field) {
+        var given = message.getField(field).getVarintList();
+        return given.isEmpty() ? 0 : given.getLast();
+    }
+}
