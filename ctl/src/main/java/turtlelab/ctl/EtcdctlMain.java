@@ -171,7 +171,8 @@ public final class EtcdctlMain {
 
     /** A command that has only commands below it, of which none, or an unknown one, was called. */
     private static boolean isGroup(List<String> called) {
-        return Stream.of(V3Verb.values()).anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
+        return Stream.of(V3Verb.values())
+                .anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
     }
 
     private static boolean isHelp(String word) {

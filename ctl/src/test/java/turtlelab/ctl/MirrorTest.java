@@ -149,7 +149,7 @@ class MirrorTest {
             BooleanSupplier isThere =
                     () -> Ran.ours(V3, there, "--user=root:pw", "get", "u/1").out().contains("one");
             var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
-            assertThat(deadline.await(Duration.ofMillis(50), isThere::getAsBoolean))
+            assertThat(deadline.await(Duration.ofMillis(50), isThere))
                     .as(said.toString(UTF_8))
                     .isTrue();
         }
