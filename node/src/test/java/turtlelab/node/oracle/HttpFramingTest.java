@@ -48,7 +48,7 @@ class HttpFramingTest {
             assertThat(event(stream)).contains("\"created\":true");
             for (var value : new String[] {"bmV3dA==", "YWFh".repeat(100_000), "ZWZ0"}) {
                 http.send("POST", "/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}");
-                assertThat(event(stream)).contains(value);
+                assertThat(chunk(stream)).as("one chunk").contains(value).endsWith("\n");
             }
         }
     }

@@ -3,7 +3,9 @@ package turtlelab.node.http.gateway;
 import com.google.protobuf.Message;
 import io.javalin.http.Context;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import org.eclipse.jetty.ee10.servlet.HttpOutput;
 import turtlelab.node.front.http.ClientLine;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.http.gateway.socket.Answers;
@@ -39,26 +41,26 @@ final class StreamRoute<Q extends Message, A> {
 
         @Override
         public void write(String json, boolean last) throws IOException {
-            var first = !http.res().isCommitted();
-            if (first) {
+            if (!http.res().isCommitted()) {
                 http.header("Grpc-Metadata-Content-Type", "application/grpc");
             }
-            print(json, first || last);
+            print(json);
         }
 
         @Override
         public void fail(int httpStatus, String json) throws IOException {
             http.status(httpStatus);
-            print(json, true);
+            print(json);
         }
 
-        /** Javalin's own stream does not pass a flush on; the servlet's does. */
-        private void print(String text, boolean flush) throws IOException {
-            var out = http.res().getOutputStream();
-            out.write(text.getBytes(StandardCharsets.UTF_8));
-            if (flush) {
-                out.flush();
-            }
+        /**
+         * One chunk for each answer, since etcd3gw takes each chunk for one. Jetty sends a buffer
+         * as it is; arrays it would cut or join.
+         */
+        private void print(String text) throws IOException {
+            var out = (HttpOutput) http.res().getOutputStream();
+            out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));
+            out.flush();
         }
 
         @Override
