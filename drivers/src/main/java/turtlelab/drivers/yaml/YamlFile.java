@@ -9,6 +9,9 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.SavedText;
+import turtlelab.join.yaml.Mistake;
+import turtlelab.join.yaml.TreeReader;
+import turtlelab.join.yaml.YamlTree;
 
 /**
  * A YAML file that a user wrote. Whatever is wrong in it becomes one sentence with the file, the
@@ -44,7 +47,7 @@ public final class YamlFile {
     /** As {@link #read}, of a text; the name is for messages. */
     public static YamlFile of(String name, SavedText text) {
         try {
-            return new YamlFile(name, TreeReader.read(text));
+            return new YamlFile(name, TreeReader.read(text, TreeReader.Aliases.REFUSED));
         } catch (Mistake e) {
             throw wrong(name, e.line(), String.valueOf(e.getMessage()), e);
         }

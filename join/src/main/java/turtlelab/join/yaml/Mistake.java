@@ -1,7 +1,7 @@
-package turtlelab.drivers.yaml;
+package turtlelab.join.yaml;
 
 /** What is wrong at a line, counted from 1; the file's name is put before it. */
-final class Mistake extends RuntimeException {
+public final class Mistake extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
@@ -12,7 +12,7 @@ final class Mistake extends RuntimeException {
         this.line = line;
     }
 
-    int line() {
+    public int line() {
         return line;
     }
 }

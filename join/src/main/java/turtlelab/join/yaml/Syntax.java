@@ -1,4 +1,4 @@
-package turtlelab.drivers.yaml;
+package turtlelab.join.yaml;
 
 import java.util.List;
 import java.util.regex.Pattern;

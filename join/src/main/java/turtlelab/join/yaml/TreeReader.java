@@ -1,4 +1,4 @@
-package turtlelab.drivers.yaml;
+package turtlelab.join.yaml;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -11,6 +11,7 @@ import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.events.Event;
 import org.yaml.snakeyaml.events.MappingStartEvent;
+import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.events.ScalarEvent;
 import org.yaml.snakeyaml.events.SequenceStartEvent;
 import org.yaml.snakeyaml.parser.Parser;
@@ -20,17 +21,28 @@ import turtlelab.join.base.CurlyQuotes;
 import turtlelab.join.base.SavedText;
 
 /** Makes a tree of the first document of a text. */
-final class TreeReader {
+public final class TreeReader {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
     private static final Set<String> NOTHING = Set.of("", "~", "null", "Null", "NULL");
+    private static final String MERGE = "<<";
     private static final int DEEPEST = 20;
 
     private final SavedText saved;
     private final Parser events;
     private final Map<String, Integer> lines = new HashMap<>();
+    private final Map<String, JsonNode> anchored = new HashMap<>();
+    private final Aliases aliases;
 
-    private TreeReader(SavedText saved, String text) {
+    /** Whether {@code *NAME} may stand for what {@code &NAME} marks. */
+    public enum Aliases {
+        REFUSED,
+        /** Parts are shared then: to walk all of such a tree may take for ever. */
+        FOLLOWED
+    }
+
+    private TreeReader(SavedText saved, String text, Aliases aliases) {
+        this.aliases = aliases;
         this.saved = saved;
         this.events = new ParserImpl(new StreamReader(text), new LoaderOptions());
     }
@@ -40,10 +52,10 @@ final class TreeReader {
      *
      * @throws Mistake when it is no YAML, or no keys with values
      */
-    static YamlTree read(SavedText saved) {
+    public static YamlTree read(SavedText saved, Aliases aliases) {
         var text = saved.text().replace('\u00A0', ' '); // web pages have such blanks
         try {
-            return new TreeReader(saved, text).read();
+            return new TreeReader(saved, text, aliases).read();
         } catch (YAMLException e) {
             throw Syntax.explain(e, text.lines().toList());
         }
@@ -80,12 +92,26 @@ final class TreeReader {
         if (depth > DEEPEST) {
             throw new Mistake(line, "too many lists and keys in each other");
         }
-        return switch (events.getEvent()) {
-            case MappingStartEvent _ -> mapping(place, depth);
-            case SequenceStartEvent _ -> list(place, depth);
-            case ScalarEvent scalar -> scalar(scalar, line);
-            default -> throw new Mistake(line, "*NAME means nothing here: write the value itself");
-        };
+        var event = (NodeEvent) events.getEvent();
+        var value =
+                switch (event) {
+                    case MappingStartEvent _ -> mapping(place, depth);
+                    case SequenceStartEvent _ -> list(place, depth);
+                    case ScalarEvent scalar -> scalar(scalar, line);
+                    default -> alias(event.getAnchor(), line);
+                };
+        if (aliases == Aliases.FOLLOWED && event.getAnchor() != null) {
+            anchored.put(event.getAnchor(), value);
+        }
+        return value;
+    }
+
+    private JsonNode alias(String anchor, int line) {
+        var value = anchored.get(anchor);
+        if (value == null) {
+            throw new Mistake(line, "*NAME means nothing here: write the value itself");
+        }
+        return value;
     }
 
     private ObjectNode mapping(String place, int depth) {
@@ -98,7 +124,12 @@ final class TreeReader {
             var name = text(key, line);
             var here = place.isEmpty() ? name : place + "." + name;
             lines.put(here, line);
-            mapping.set(name, value(here, depth + 1));
+            var value = value(here, depth + 1);
+            if (aliases == Aliases.FOLLOWED && name.equals(MERGE) && value.isObject()) {
+                value.properties().forEach(it -> mapping.putIfAbsent(it.getKey(), it.getValue()));
+            } else {
+                mapping.set(name, value);
+            }
         }
         events.getEvent(); // its end
         return mapping;

@@ -1,4 +1,4 @@
-package turtlelab.drivers.yaml;
+package turtlelab.join.yaml;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
@@ -8,10 +8,10 @@ import java.util.Map;
  *
  * @param lines of every key and every item of a list, by its place: {@code nodes[1].local}
  */
-record YamlTree(ObjectNode root, Map<String, Integer> lines) {
+public record YamlTree(ObjectNode root, Map<String, Integer> lines) {
 
     /** The line of this place, else of what it stands in; 0 when nobody wrote any of it. */
-    int lineOf(String place) {
+    public int lineOf(String place) {
         var here = place;
         while (!here.isEmpty() && !lines.containsKey(here)) {
             int end = Math.max(here.lastIndexOf('.'), here.lastIndexOf('['));

@@ -1,0 +1,77 @@
+package turtlelab.join.yaml;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Where flags stand in etcd's configuration file: each under its own name, but those of TLS in
+ * sections. A place is written with a dot: {@code peer-transport-security.cert-file}.
+ */
+public final class ConfigKeys {
+    private static final String CLIENT = "client-transport-security.";
+    private static final String PEER = "peer-transport-security.";
+
+    /** etcd 3.4 has no keys of their own for some flags, but takes the names of its fields. */
+    private static final String CLIENT_FIELD = "ClientTLSInfo.";
+
+    private static final String PEER_FIELD = "PeerTLSInfo.";
+
+    /** Of two places for a flag, the first is the one that etcd 3.4 reads. */
+    private static final List<Key> IN_SECTIONS =
+            List.of(
+                    new Key("cert-file", CLIENT + "cert-file"),
+                    new Key("key-file", CLIENT + "key-file"),
+                    new Key("client-cert-auth", CLIENT + "client-cert-auth"),
+                    new Key("trusted-ca-file", CLIENT + "trusted-ca-file"),
+                    new Key("auto-tls", CLIENT + "auto-tls"),
+                    new Key("client-crl-file", CLIENT_FIELD + "CRLFile"),
+                    new Key("client-cert-allowed-hostname", CLIENT_FIELD + "AllowedHostname"),
+                    new Key("client-cert-allowed-hostname", CLIENT + "allowed-hostname"),
+                    new Key("peer-cert-file", PEER + "cert-file"),
+                    new Key("peer-key-file", PEER + "key-file"),
+                    new Key("peer-client-cert-auth", PEER + "client-cert-auth"),
+                    new Key("peer-trusted-ca-file", PEER + "trusted-ca-file"),
+                    new Key("peer-auto-tls", PEER + "auto-tls"),
+                    new Key("peer-crl-file", PEER_FIELD + "CRLFile"),
+                    new Key("peer-cert-allowed-cn", PEER_FIELD + "AllowedCN"),
+                    new Key("peer-cert-allowed-cn", PEER + "allowed-cn"),
+                    new Key("peer-cert-allowed-hostname", PEER_FIELD + "AllowedHostname"),
+                    new Key("peer-cert-allowed-hostname", PEER + "allowed-hostname"),
+                    new Key(
+                            "experimental-peer-skip-client-san-verification",
+                            PEER_FIELD + "SkipClientSANVerify"));
+
+    private static final Set<String> LISTS = Set.of("cipher-suites", "log-output", "log-outputs");
+
+    private record Key(String flag, String place) {}
+
+    private ConfigKeys() {}
+
+    /** Where etcd 3.4 reads this flag. */
+    public static String placeOf(String flag) {
+        return IN_SECTIONS.stream()
+                .filter(it -> it.flag.equals(flag))
+                .map(Key::place)
+                .findFirst()
+                .orElse(flag);
+    }
+
+    /** The flag at this place in a section; as in etcd, capitals do not count. */
+    public static Optional<String> flagAt(String place) {
+        return IN_SECTIONS.stream()
+                .filter(it -> it.place.equalsIgnoreCase(place))
+                .map(Key::flag)
+                .findFirst();
+    }
+
+    /** All places in sections. */
+    public static List<String> places() {
+        return IN_SECTIONS.stream().map(Key::place).toList();
+    }
+
+    /** Whether etcd wants a list of YAML for this flag; other lists are a text with commas. */
+    public static boolean isList(String flag) {
+        return LISTS.contains(flag);
+    }
+}
