@@ -13,7 +13,17 @@ final class Contradiction {
 
     /** What is wrong with these variables of a node, and what to do; nothing when all is well. */
     static Optional<String> in(Map<String, String> variables) {
-        return timers(variables).or(() -> compaction(variables));
+        return timers(variables).or(() -> compaction(variables)).or(() -> leases(variables));
+    }
+
+    private static Optional<String> leases(Map<String, String> variables) {
+        var name = "ETCD_EXPERIMENTAL_ENABLE_LEASE_CHECKPOINT";
+        return "true".equals(variables.get(name + "_PERSIST"))
+                        && !"true".equals(variables.get(name))
+                ? Optional.of(
+                        "experimental-enable-lease-checkpoint-persist needs"
+                                + " experimental-enable-lease-checkpoint: set both")
+                : Optional.empty();
     }
 
     private static Optional<String> timers(Map<String, String> variables) {

@@ -68,7 +68,7 @@ record Form(String use, Function<String, Optional<String>> reading) {
             case "BOOL" -> TRUTH;
             case "UINT", "INT" -> flag.endsWith("-bytes") ? BYTES : COUNT;
             case "DURATION" -> LENGTH;
-            case "URLS", "ORIGINS" -> ORIGINS;
+            case "URLS", "CLIENT_URLS", "ORIGINS" -> ORIGINS;
             default -> TEXT;
         };
     }

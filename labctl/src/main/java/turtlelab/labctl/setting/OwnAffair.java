@@ -26,6 +26,7 @@ enum OwnAffair {
             "initial-cluster-state",
             "discovery-proxy",
             "proxy"),
+    GATEWAY("labctl asks its nodes through the gateway", "enable-grpc-gateway"),
     RECOVERY(
             "it would tear the cluster apart at every start; give it to one node, once, by hand",
             "force-new-cluster"),

@@ -266,7 +266,8 @@ record Assembly(
     private RequestLimits requestLimits() {
         var limits = config.behaviour().limits();
         int most = ReplicaSettings.mostCommandBytes();
-        return new RequestLimits(limits.maxTxnOps(), Math.min(limits.maxRequestBytes(), most));
+        return new RequestLimits(limits.maxTxnOps(), Math.min(limits.maxRequestBytes(), most))
+                .withMaxStreams(limits.maxStreams());
     }
 
     /** Only hosts of an automatic cluster have the duty. */

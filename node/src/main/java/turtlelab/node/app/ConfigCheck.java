@@ -26,6 +26,7 @@ final class ConfigCheck {
         timers(settings);
         clientUrlsAdvertised(settings);
         oneOf(settings, "auto-compaction-mode", Set.of("", "periodic", "revision"));
+        leaseCheckpoints(settings);
 
         settings.refuseUnsupported();
         notEmpty(settings);
@@ -37,7 +38,9 @@ final class ConfigCheck {
     /** Only an address or {@code localhost} can be bound; a name might mean another machine. */
     private static void bindable(Settings settings, String flag) throws ConfigFailure {
         for (var url : settings.urls(flag).urls()) {
-            if (!url.host().equals("localhost") && !isAddress(url.bareHost())) {
+            if (!url.isSocketFile()
+                    && !url.host().equals("localhost")
+                    && !isAddress(url.bareHost())) {
                 throw ConfigFailure.verifying("expected IP in URL for binding (" + url + ")");
             }
         }
@@ -99,12 +102,26 @@ final class ConfigCheck {
     }
 
     private static void clientUrlsAdvertised(Settings settings) throws ConfigFailure {
-        if (settings.isGiven("listen-client-urls") && !settings.isGiven("advertise-client-urls")) {
+        // A file of etcd's may leave the default; on every address that would be a guess.
+        boolean hasDefault =
+                settings.isFromConfigFile()
+                        && settings.urls("listen-client-urls").urls().stream()
+                                .noneMatch(HttpUrl::wildcard);
+        if (settings.isGiven("listen-client-urls")
+                && !settings.isGiven("advertise-client-urls")
+                && !hasDefault) {
             throw ConfigFailure.refused(
                     "error verifying flags, --advertise-client-urls is required when"
                             + " --listen-client-urls is set explicitly. See 'turtled --help'.\n"
                             + "When listening on specific address(es), this etcd process must"
                             + " advertise accessible url(s) to each connected client.");
+        }
+    }
+
+    private static void leaseCheckpoints(Settings settings) throws ConfigFailure {
+        var flag = "experimental-enable-lease-checkpoint";
+        if (settings.truth(flag + "-persist") && !settings.truth(flag)) {
+            throw ConfigFailure.verifying("setting %s-persist requires %s".formatted(flag, flag));
         }
     }
 

@@ -11,6 +11,7 @@ import turtlelab.node.consensus.log.LogFigures;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.Finding;
 import turtlelab.node.lab.Disk;
+import turtlelab.node.lab.UnsyncedDisk;
 import turtlelab.node.lease.V2Expiry;
 import turtlelab.node.member.ClusterVersion;
 import turtlelab.node.member.Members;
@@ -53,6 +54,10 @@ public final class Node implements AutoCloseable {
     }
 
     static Node start(NodeConfig config, Time time, Disk disk) throws Exception {
+        return open(config, time, config.directories().synced() ? disk : new UnsyncedDisk(disk));
+    }
+
+    private static Node open(NodeConfig config, Time time, Disk disk) throws Exception {
         try (var opening = new Closer()) {
             var ending = new Ending(config.directories().data());
             var build = Assembly.of(config, time, ending);

@@ -28,9 +28,10 @@ public record NodeConfig(
         Optional<HostConfig> host) {
 
     private static final Duration SHORTEST_NOTICES = Duration.ofMillis(100);
+    private static final long USUAL_SNAPSHOT_COUNT = 100_000;
 
-    /** Where durable things live. */
-    public record Directories(Path data, Path wal) {}
+    /** Where durable things live, and whether the node waits until they are on the disk. */
+    public record Directories(Path data, Path wal, boolean synced) {}
 
     /**
      * Where to listen, and what to tell clients; peer URLs told to members are {@link
@@ -59,8 +60,8 @@ public record NodeConfig(
     public record Timing(
             Duration heartbeat, Duration election, long snapshotCount, Duration progressNotices) {}
 
-    /** What a single request may hold, and how often clients may ping. */
-    public record Limits(int maxTxnOps, int maxRequestBytes, PingRules pings) {}
+    /** What a single request may hold, how many a connection, and how often clients may ping. */
+    public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, PingRules pings) {}
 
     public String name() {
         return bootstrap.name();
@@ -72,6 +73,14 @@ public record NodeConfig(
      * @throws ConfigFailure when etcd would refuse it, in etcd's words
      */
     public static NodeConfig of(Settings given) throws ConfigFailure {
+        try {
+            return read(given);
+        } catch (ConfigFailure e) {
+            throw given.placed(e);
+        }
+    }
+
+    private static NodeConfig read(Settings given) throws ConfigFailure {
         var host = AutoFlags.read(given);
         var settings = host.isPresent() ? AutoFlags.asEtcds(given, host.get()) : given;
         ConfigCheck.check(settings);
@@ -129,7 +138,7 @@ public record NodeConfig(
                 settings.text("wal-dir").isEmpty()
                         ? data.resolve("member").resolve("wal")
                         : Path.of(settings.text("wal-dir"));
-        return new Directories(data, wal);
+        return new Directories(data, wal, !settings.truth("unsafe-no-fsync"));
     }
 
     private static Behaviour behaviour(Settings settings) throws ConfigFailure {
@@ -137,20 +146,28 @@ public record NodeConfig(
                 new Timing(
                         settings.millis("heartbeat-interval"),
                         settings.millis("election-timeout"),
-                        settings.number("snapshot-count"),
+                        snapshotCount(settings),
                         progressNotices(settings)),
                 new Limits(
                         clamp(settings.number("max-txn-ops")),
                         clamp(settings.number("max-request-bytes")),
+                        clamp(settings.number("max-concurrent-streams")),
                         new PingRules(
                                 duration(settings, "grpc-keepalive-min-time"),
                                 duration(settings, "grpc-keepalive-interval"),
                                 duration(settings, "grpc-keepalive-timeout"))),
                 UpkeepConfig.of(settings),
-                AccessRules.of(settings.text("cors"), settings.text("host-whitelist")),
+                AccessRules.of(settings.text("cors"), settings.text("host-whitelist"))
+                        .withGateway(settings.truth("enable-grpc-gateway")),
                 settings.truth("enable-v2"),
                 settings.truth("strict-reconfig-check"),
                 settings.truth("force-new-cluster"));
+    }
+
+    /** As in etcd, 0 stands for the default. */
+    private static long snapshotCount(Settings settings) {
+        long given = settings.number("snapshot-count");
+        return given == 0 ? USUAL_SNAPSHOT_COUNT : given;
     }
 
     /** As in etcd: never more often than every 100 ms, and nothing below zero. */

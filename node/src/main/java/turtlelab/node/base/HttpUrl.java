@@ -1,19 +1,34 @@
 package turtlelab.node.base;
 
 import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.Locale;
 import java.util.Set;
+import turtlelab.join.base.SocketUrl;
 
 /**
  * The address of a port as etcd takes it: {@code http://host:port} and nothing more. Parsed and
  * refused as Go's {@code net/url} and etcd's {@code types.NewURLs} do, because identities are made
  * of the text.
  *
- * @param host as written, with brackets around an IPv6 address; may be empty
+ * @param host as written, with brackets around an IPv6 address; may be empty. Of a Unix socket it
+ *     is the name of the file, and the port is 0
  */
 public record HttpUrl(String scheme, String host, int port) implements Comparable<HttpUrl> {
     private static final Set<String> SCHEMES = Set.of("http", "https");
+    private static final String UNIX = "unix";
     private static final int MAX_PORT = 65_535;
+
+    /**
+     * As {@link #parse}, or the URL of a Unix socket.
+     *
+     * @throws IllegalArgumentException with etcd's text
+     */
+    public static HttpUrl forClients(String given) {
+        return SocketUrl.parse(given.strip())
+                .map(it -> new HttpUrl(it.scheme(), it.file(), 0))
+                .orElseGet(() -> parse(given));
+    }
 
     /**
      * Reads one URL; blanks around it do not count.
@@ -24,10 +39,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         var text = given.strip();
         var end = text.indexOf(':');
         var scheme = end < 0 ? "" : scheme(text, text.substring(0, end));
-        if (!SCHEMES.contains(scheme)) {
-            throw new IllegalArgumentException(
-                    "URL scheme must be http, https, unix, or unixs: " + text);
-        }
+        refuseBadScheme(text, scheme);
         var rest = text.startsWith("://", end) ? text.substring(end + 3) : "";
         var authority = rest.substring(0, pathStart(rest));
         refuseBadHost(text, authority);
@@ -43,23 +55,35 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return new HttpUrl(scheme, authority.substring(0, colon), port);
     }
 
+    public boolean isSocketFile() {
+        return scheme.startsWith(UNIX);
+    }
+
     /** The host without brackets. */
     public String bareHost() {
+        if (isSocketFile()) {
+            return new SocketUrl(scheme, host).host();
+        }
         return host.startsWith("[") ? host.substring(1, host.length() - 1) : host;
     }
 
     public boolean secure() {
-        return scheme.equals("https");
+        return scheme.equals("https") || scheme.equals("unixs");
     }
 
     /** Whether the host stands for every address of the machine. */
     public boolean wildcard() {
-        return bareHost().equals("0.0.0.0") || bareHost().equals("::");
+        return !isSocketFile() && (bareHost().equals("0.0.0.0") || bareHost().equals("::"));
     }
 
     /** Where the URL points; asks the resolver for names. */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(bareHost(), port);
+    }
+
+    /** Where a server for this URL listens. */
+    public SocketAddress listening() {
+        return isSocketFile() ? new SocketUrl(scheme, host).address() : resolve();
     }
 
     /** Where the URL points, names left as they are. */
@@ -74,7 +98,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
 
     @Override
     public String toString() {
-        return scheme + "://" + host + ":" + port;
+        return scheme + "://" + host + (isSocketFile() ? "" : ":" + port);
     }
 
     /** What stands before the first colon, unless that is in a path. */
@@ -90,6 +114,21 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
             throw unreadable(text, "first path segment in URL cannot contain colon");
         }
         return scheme;
+    }
+
+    private static void refuseBadScheme(String text, String scheme) {
+        if (SCHEMES.contains(scheme)) {
+            return;
+        }
+        var why = "URL scheme must be http, https, unix, or unixs: ";
+        if (SocketUrl.parse(text).isPresent()) {
+            why =
+                    "members of turtled reach each other by TCP, not by Unix sockets; use http or"
+                            + " https: ";
+        } else if (scheme.matches("unixs?")) {
+            why = "URL does not name the file of a socket: ";
+        }
+        throw new IllegalArgumentException(why + text);
     }
 
     private static IllegalArgumentException unreadable(String text, String why) {

@@ -27,6 +27,16 @@ public record UrlSet(List<HttpUrl> urls) {
     }
 
     /**
+     * As {@link #parse}, with those of Unix sockets.
+     *
+     * @throws IllegalArgumentException with etcd's text
+     */
+    public static UrlSet forClients(String commaSeparated) {
+        return new UrlSet(
+                Arrays.stream(commaSeparated.split(",", -1)).map(HttpUrl::forClients).toList());
+    }
+
+    /**
      * Reads the texts.
      *
      * @throws IllegalArgumentException with etcd's text, also for an empty collection

@@ -1,6 +1,6 @@
 package turtlelab.node.front;
 
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.util.List;
 import java.util.stream.Stream;
 import turtlelab.node.base.HttpUrl;
@@ -8,16 +8,15 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.tls.PortTls;
 
 /** Where to listen: in plain text, under TLS, or both at one address. Port 0 takes any free one. */
-public record Addresses(
-        List<InetSocketAddress> plain, List<InetSocketAddress> secure, PortTls tls) {
+public record Addresses(List<SocketAddress> plain, List<SocketAddress> secure, PortTls tls) {
     public Addresses {
         plain = List.copyOf(plain);
         secure = List.copyOf(secure);
     }
 
     /** Without TLS. */
-    public Addresses(List<InetSocketAddress> plain) {
-        this(plain, List.of(), PortTls.NONE);
+    public Addresses(List<? extends SocketAddress> plain) {
+        this(List.copyOf(plain), List.of(), PortTls.NONE);
     }
 
     /** Each as its scheme says. */
@@ -25,14 +24,14 @@ public record Addresses(
         return new Addresses(resolved(urls, false), resolved(urls, true), tls);
     }
 
-    private static List<InetSocketAddress> resolved(UrlSet urls, boolean secure) {
+    private static List<SocketAddress> resolved(UrlSet urls, boolean secure) {
         return urls.urls().stream()
                 .filter(it -> it.secure() == secure)
-                .map(HttpUrl::resolve)
+                .map(HttpUrl::listening)
                 .toList();
     }
 
-    public List<InetSocketAddress> all() {
+    public List<SocketAddress> all() {
         return Stream.concat(plain.stream(), secure.stream().filter(it -> !plain.contains(it)))
                 .toList();
     }

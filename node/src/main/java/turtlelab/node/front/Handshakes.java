@@ -1,8 +1,9 @@
 package turtlelab.node.front;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.SocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -47,7 +48,7 @@ final class Handshakes implements AutoCloseable {
     }
 
     /** What may be spoken at an address; who speaks the other is told of in the log. */
-    List<Door> doorsAt(InetSocketAddress address) {
+    List<Door> doorsAt(SocketAddress address) {
         var all =
                 new ArrayList<>(
                         port.addresses().plain().contains(address)
@@ -71,20 +72,16 @@ final class Handshakes implements AutoCloseable {
         return new Door(
                 matcher,
                 line -> {
-                    tell(line.socket(), why);
+                    tell(line, why);
                     line.socket().close();
                 });
     }
 
-    private void tell(SocketChannel channel, String why) {
-        var socket = channel.socket();
+    private void tell(Line line, String why) {
         rarely.warn(
-                "rejected connection from \"%s\" to the %s port %d (error \"%s\")"
+                "rejected connection from \"%s\" to the %s %s (error \"%s\")"
                         .formatted(
-                                socket.getInetAddress().getHostAddress(),
-                                port.name(),
-                                socket.getLocalPort(),
-                                why));
+                                line.caller().getHostAddress(), port.name(), line.entrance(), why));
     }
 
     private synchronized void begin(Line line) {
@@ -110,7 +107,7 @@ final class Handshakes implements AutoCloseable {
             TlsTrouble.in(e)
                     .ifPresent(
                             why -> {
-                                tell(socket, why);
+                                tell(line, why);
                                 hearOut(socket);
                             });
             Sniffer.drop(socket);
@@ -141,7 +138,7 @@ final class Handshakes implements AutoCloseable {
     private static void hearOut(SocketChannel socket) {
         try {
             socket.shutdownOutput();
-            socket.socket().getInputStream().skipNBytes(BYTES_EACH);
+            Channels.newInputStream(socket).skipNBytes(BYTES_EACH);
         } catch (IOException _) { // he has gone
             return;
         }

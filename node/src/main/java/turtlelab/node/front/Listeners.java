@@ -59,7 +59,9 @@ final class Listeners {
     private static SocketChannel prepared(SocketChannel channel) throws IOException {
         try {
             channel.configureBlocking(false);
-            channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            if (channel.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY)) {
+                channel.setOption(StandardSocketOptions.TCP_NODELAY, true);
+            }
             return channel;
         } catch (IOException e) {
             channel.close();
@@ -68,7 +70,11 @@ final class Listeners {
     }
 
     private static String address(ServerSocketChannel socket) {
-        return socket.socket().getLocalSocketAddress().toString();
+        try {
+            return String.valueOf(socket.getLocalAddress());
+        } catch (IOException _) {
+            return "a closed socket";
+        }
     }
 
     private void rest() {

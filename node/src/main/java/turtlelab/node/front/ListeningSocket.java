@@ -10,7 +10,7 @@ import java.util.Locale;
 
 /** Opens listening sockets, and says in etcd's words why one cannot be opened. */
 final class ListeningSocket {
-    private static final int BACKLOG = 4096;
+    static final int BACKLOG = 4096;
 
     private ListeningSocket() {}
 

@@ -43,7 +43,7 @@ public final class NettyHandoff extends AbstractServerChannel implements Receive
     }
 
     private void adopt(Line line) {
-        pipeline().fireChannelRead(new LineChannel(this, line, greeting));
+        pipeline().fireChannelRead(LineChannel.of(this, line, greeting));
         pipeline().fireChannelReadComplete();
     }
 

@@ -2,6 +2,7 @@ package turtlelab.node.front;
 
 import io.javalin.config.JavalinConfig;
 import java.net.InetSocketAddress;
+import java.net.UnixDomainSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -44,16 +45,21 @@ public final class PortFront implements AutoCloseable {
             var sockets = new HashMap<ServerSocketChannel, List<Door>>();
             var addresses = new ArrayList<InetSocketAddress>();
             for (var address : port.addresses().all()) {
-                var socket = opening.add(ListeningSocket.open(address));
+                var socket =
+                        address instanceof UnixDomainSocketAddress file
+                                ? opening.add(SocketFile.open(file)).socket()
+                                : opening.add(ListeningSocket.open((InetSocketAddress) address));
                 sockets.put(socket, handshakes.doorsAt(address));
-                addresses.add((InetSocketAddress) socket.getLocalAddress());
+                if (socket.getLocalAddress() instanceof InetSocketAddress bound) {
+                    addresses.add(bound);
+                }
             }
             opening.add(Sniffer.start(port, sockets));
             return new PortFront(List.copyOf(addresses), opening.keep());
         }
     }
 
-    /** Where this port really listens, in the order asked for. */
+    /** Where this port really listens for TCP, in the order asked for. */
     public List<InetSocketAddress> addresses() {
         return addresses;
     }

@@ -13,8 +13,9 @@ import turtlelab.node.front.http.ClientLine;
  *
  * @param origins such as {@code http://host:80}
  * @param hosts without ports
+ * @param gateway whether v3 is served as JSON ({@code --enable-grpc-gateway})
  */
-public record AccessRules(Set<String> origins, Set<String> hosts) {
+public record AccessRules(Set<String> origins, Set<String> hosts, boolean gateway) {
     /** As without flags: everybody, by any name. */
     public static final AccessRules OPEN = of("*", "*");
 
@@ -28,7 +29,11 @@ public record AccessRules(Set<String> origins, Set<String> hosts) {
 
     /** Both separated by commas. */
     public static AccessRules of(String origins, String hosts) {
-        return new AccessRules(Set.of(origins.split(",", -1)), Set.of(hosts.split(",", -1)));
+        return new AccessRules(Set.of(origins.split(",", -1)), Set.of(hosts.split(",", -1)), true);
+    }
+
+    public AccessRules withGateway(boolean served) {
+        return new AccessRules(origins, hosts, served);
     }
 
     /** Whether the request may go on; it is answered if not. */

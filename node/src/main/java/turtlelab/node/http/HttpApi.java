@@ -73,7 +73,10 @@ final class HttpApi {
         config.routes.before(this::greet);
         others.register(config.routes);
         addTo(config.routes);
-        gateway.addTo(config.jetty);
+        if (access.gateway()) {
+            gateway.addTo(config.routes);
+            gateway.addTo(config.jetty);
+        }
         config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeRules(access)));
         // The last step before any route: whoever skips the rest earlier is charged nothing.
         config.routes.before(this::admit);
@@ -85,7 +88,6 @@ final class HttpApi {
         checks.addTo(routes);
         getOnly(routes, "/version", this::tellVersion);
         getOnly(routes, "/debug/vars", new Vars(served.replica())::serve);
-        gateway.addTo(routes);
     }
 
     /** All that a URL for metrics serves. */

@@ -4,11 +4,9 @@ import java.io.IOException;
 import java.time.Duration;
 import turtlelab.join.base.Clock;
 import turtlelab.join.hardship.Hardship;
-import turtlelab.node.consensus.log.LogDirectory;
-import turtlelab.node.storage.files.StateFolder;
 
 /** A disk that is full, slow or failing when the lab says so, in the operating system's words. */
-final class SpoiltDisk implements Disk {
+final class SpoiltDisk implements Passage {
 
     private final Clock time;
     private volatile Hardship hardship = Hardship.NONE;
@@ -22,22 +20,14 @@ final class SpoiltDisk implements Disk {
     }
 
     @Override
-    public LogDirectory forLog(LogDirectory real) {
-        return new SpoiltLog(real, this);
-    }
-
-    @Override
-    public StateFolder forState(StateFolder real) {
-        return new SpoiltState(real, this);
-    }
-
-    void beforeWrite() throws IOException {
+    public void beforeWrite() throws IOException {
         if (hardship.full()) {
             throw new IOException("No space left on device");
         }
     }
 
-    void beforeSync() throws IOException {
+    @Override
+    public boolean admitSync() throws IOException {
         var now = hardship;
         if (now.syncMillis() > 0) {
             try {
@@ -49,5 +39,6 @@ final class SpoiltDisk implements Disk {
         if (now.syncFails()) {
             throw new IOException("Input/output error");
         }
+        return true;
     }
 }

@@ -6,8 +6,8 @@ import java.util.List;
 import turtlelab.node.consensus.log.LogDirectory;
 import turtlelab.node.consensus.log.LogFile;
 
-/** The log's directory on a {@link SpoiltDisk}. */
-record SpoiltLog(LogDirectory real, SpoiltDisk disk) implements LogDirectory {
+/** The log's directory behind a {@link Passage}. */
+record SpoiltLog(LogDirectory real, Passage disk) implements LogDirectory {
 
     @Override
     public String name() {
@@ -42,8 +42,9 @@ record SpoiltLog(LogDirectory real, SpoiltDisk disk) implements LogDirectory {
 
     @Override
     public void sync() throws IOException {
-        disk.beforeSync();
-        real.sync();
+        if (disk.admitSync()) {
+            real.sync();
+        }
     }
 
     @Override
@@ -56,7 +57,7 @@ record SpoiltLog(LogDirectory real, SpoiltDisk disk) implements LogDirectory {
         real.close();
     }
 
-    private record Opened(LogFile real, SpoiltDisk disk) implements LogFile {
+    private record Opened(LogFile real, Passage disk) implements LogFile {
         @Override
         public long size() throws IOException {
             return real.size();
@@ -75,8 +76,9 @@ record SpoiltLog(LogDirectory real, SpoiltDisk disk) implements LogDirectory {
 
         @Override
         public void force() throws IOException {
-            disk.beforeSync();
-            real.force();
+            if (disk.admitSync()) {
+                real.force();
+            }
         }
 
         @Override

@@ -6,8 +6,8 @@ import java.util.List;
 import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
-/** The state's folder on a {@link SpoiltDisk}. */
-record SpoiltState(StateFolder real, SpoiltDisk disk) implements StateFolder {
+/** The state's folder behind a {@link Passage}. */
+record SpoiltState(StateFolder real, Passage disk) implements StateFolder {
 
     @Override
     public String describe(String name) {
@@ -36,11 +36,12 @@ record SpoiltState(StateFolder real, SpoiltDisk disk) implements StateFolder {
 
     @Override
     public void sync() throws IOException {
-        disk.beforeSync();
-        real.sync();
+        if (disk.admitSync()) {
+            real.sync();
+        }
     }
 
-    private record Opened(StateFile real, SpoiltDisk disk) implements StateFile {
+    private record Opened(StateFile real, Passage disk) implements StateFile {
         @Override
         public long size() throws IOException {
             return real.size();
@@ -64,8 +65,9 @@ record SpoiltState(StateFolder real, SpoiltDisk disk) implements StateFolder {
 
         @Override
         public void sync() throws IOException {
-            disk.beforeSync();
-            real.sync();
+            if (disk.admitSync()) {
+                real.sync();
+            }
         }
 
         @Override

@@ -69,7 +69,7 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
         if (closed) {
             throw new IOException("the peer port is closing");
         }
-        var channel = new LineChannel(line);
+        var channel = LineChannel.of(line);
         channel.config().setOption(ChannelOption.TCP_NODELAY, true);
         channel.pipeline()
                 .addLast(

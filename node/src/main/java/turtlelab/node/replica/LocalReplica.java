@@ -189,7 +189,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     private CompletableFuture<Outcome> propose(Command command, AnswerRoom room) {
         var id = nextId();
         var encoded = CommandCodec.encode(id, command);
-        if (encoded.length() > settings.maxCommandBytes()) {
+        if (encoded.length() > settings.mostBytesOf(command)) {
             return CompletableFuture.completedFuture(refused(Rejection.REQUEST_TOO_LARGE));
         }
         var future = new CompletableFuture<Outcome>();

@@ -7,6 +7,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.base.Time;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.replica.upkeep.SpaceGuard;
+import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.index.KeyMemory;
 
 /**
@@ -62,6 +63,13 @@ public record ReplicaSettings(
     /** How long a request may take. */
     public Duration requestTimeout() {
         return Duration.ofSeconds(5).plus(electionTimeout.multipliedBy(2));
+    }
+
+    /** As in etcd, a small {@code --max-request-bytes} does not narrow the v2 API. */
+    int mostBytesOf(Command command) {
+        return command instanceof Command.V2 || command instanceof Command.V2Auth
+                ? Math.max(maxCommandBytes, Math.min(MAX_COMMAND_BYTES, mostCommandBytes()))
+                : maxCommandBytes;
     }
 
     SpaceGuard.Limits limits() {

@@ -45,7 +45,7 @@ public final class Tunnel {
         tunnel.giveBack(line.prefix());
         try {
             tunnel.shakeHands();
-            tunnel.user = tls.admit(tunnel.engine, line.socket().socket().getInetAddress());
+            tunnel.user = tls.admit(tunnel.engine, line.caller());
             return tunnel;
         } catch (SSLException e) {
             tunnel.sayGoodbye();

@@ -41,7 +41,9 @@ final class NodeConfigTest {
                                 100_000,
                                 Duration.ofMinutes(10)));
         assertThat(config.behaviour().limits())
-                .isEqualTo(new NodeConfig.Limits(128, 1_572_864, PingRules.STANDARD));
+                .isEqualTo(
+                        new NodeConfig.Limits(
+                                128, 1_572_864, Integer.MAX_VALUE, PingRules.STANDARD));
         assertThat(config.behaviour().enableV2()).isTrue();
         assertThat(config.behaviour().strictReconfigCheck()).isTrue();
     }

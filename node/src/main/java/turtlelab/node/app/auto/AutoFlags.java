@@ -55,6 +55,11 @@ public final class AutoFlags {
     }
 
     private static HostConfig host(Settings settings) throws ConfigFailure {
+        if (!settings.truth("enable-grpc-gateway")) {
+            throw ConfigFailure.refused(
+                    "hosts of an automatic cluster speak through the gateway: leave out"
+                            + " --enable-grpc-gateway=false");
+        }
         for (var flag :
                 List.of(
                         "initial-cluster",

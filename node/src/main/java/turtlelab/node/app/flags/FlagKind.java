@@ -3,6 +3,7 @@ package turtlelab.node.app.flags;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import turtlelab.node.base.QuotationMarks;
 import turtlelab.node.base.UrlSet;
 
@@ -19,6 +20,8 @@ public enum FlagKind {
     DURATION,
     /** A comma-separated list of URLs; may be empty. */
     URLS,
+    /** The same, with those of Unix sockets. */
+    CLIENT_URLS,
     /** A comma-separated list of URLs and {@code *}. */
     ORIGINS,
     /** {@code new} or {@code existing}. */
@@ -43,11 +46,12 @@ public enum FlagKind {
             case UINT -> unless(value.matches("[0-9]{1,18}"), "parse error");
             case INT -> unless(value.matches("[+-]?[0-9]{1,18}"), "parse error");
             case DURATION -> unless(GoDuration.parse(value).isPresent(), "parse error");
-            case URLS -> urlRefusal(value);
+            case URLS -> urlRefusal(value, UrlSet::parse);
+            case CLIENT_URLS -> urlRefusal(value, UrlSet::forClients);
             case ORIGINS ->
                     Arrays.stream(value.split(",", -1))
                             .filter(each -> !each.equals("*"))
-                            .flatMap(each -> urlRefusal(each).stream())
+                            .flatMap(each -> urlRefusal(each, UrlSet::parse).stream())
                             .findFirst();
             case CLUSTER_STATE -> oneOf(value, "new", "existing");
             case FALLBACK -> oneOf(value, "exit", "proxy");
@@ -60,12 +64,12 @@ public enum FlagKind {
         return TRUE.contains(value);
     }
 
-    private static Optional<String> urlRefusal(String value) {
+    private static Optional<String> urlRefusal(String value, Consumer<String> reading) {
         if (value.isEmpty()) {
             return Optional.empty();
         }
         try {
-            UrlSet.parse(value);
+            reading.accept(value);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -6,20 +6,26 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.node.base.UrlSet;
 
 /**
  * The value of every flag: from the command line, else the environment, else the file, else its
  * default. A flag in both command line and environment is refused, as in etcd; a file is simply
- * weaker.
+ * weaker. etcd's YAML file stands alone: beside it no other source counts.
  */
 public final class Settings {
+    private static final String CONFIG_FILE = "config-file";
 
     private final Map<String, String> given = new HashMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private final Optional<ConfigFile> configFile;
 
-    private Settings() {}
+    private Settings(Optional<ConfigFile> configFile) {
+        this.configFile = configFile;
+    }
 
     /**
      * Joins the sources.
@@ -28,19 +34,56 @@ public final class Settings {
      */
     public static Settings of(Map<Flag, String> commandLine, Map<String, String> environment)
             throws ConfigFailure {
-        var settings = new Settings();
+        var settings = new Settings(Optional.empty());
         commandLine.forEach((flag, value) -> settings.given.put(flag.name(), value));
-        settings.takeEnvironment(commandLine, new TreeMap<>(environment));
-        if (settings.isGiven("env-file")) {
-            settings.takeFile(Path.of(settings.text("env-file")));
+        if (settings.text(CONFIG_FILE).isEmpty()) {
+            settings.given.put(CONFIG_FILE, environment.getOrDefault("ETCD_CONFIG_FILE", ""));
         }
-        settings.judgeSupport();
+        if (settings.text(CONFIG_FILE).isEmpty()) {
+            settings.given.remove(CONFIG_FILE);
+            settings.takeEnvironment(commandLine, new TreeMap<>(environment));
+            if (settings.isGiven("env-file")) {
+                settings.takeFile(Path.of(settings.text("env-file")));
+            }
+        }
+        boolean isReplaced = settings.isGiven(CONFIG_FILE) && !settings.truth("version");
+        return (isReplaced ? settings.replacedByConfigFile(environment) : settings).judged();
+    }
+
+    private Settings replacedByConfigFile(Map<String, String> environment) throws ConfigFailure {
+        var file = ConfigFile.read(Path.of(text(CONFIG_FILE)));
+        var settings = new Settings(Optional.of(file));
+        settings.given.putAll(file.values());
+        var ignored =
+                Flags.all().stream()
+                        .filter(it -> !Set.of(CONFIG_FILE, "version").contains(it.name()))
+                        .filter(it -> isGiven(it.name()) || environment.containsKey(it.variable()))
+                        .map(Flag::name)
+                        .toList();
+        if (!ignored.isEmpty()) {
+            settings.warnings.add(
+                    "beside --config-file, flags and variables are ignored (%s): set them in %s"
+                            .formatted(String.join(", ", ignored), text(CONFIG_FILE)));
+        }
+        settings.warnings.addAll(file.warnings());
         return settings;
+    }
+
+    public boolean isFromConfigFile() {
+        return configFile.isPresent();
+    }
+
+    /** The same refusal; with the lines of which it speaks, where they are in a YAML file. */
+    public ConfigFailure placed(ConfigFailure failure) {
+        var message = String.valueOf(failure.getMessage());
+        return configFile
+                .map(it -> ConfigFailure.refused(message + it.placesIn(message)))
+                .orElse(failure);
     }
 
     /** These settings with others put over them. */
     public Settings with(Map<String, String> others) {
-        var all = new Settings();
+        var all = new Settings(configFile);
         all.given.putAll(given);
         all.given.putAll(others);
         all.warnings.addAll(warnings);
@@ -76,7 +119,7 @@ public final class Settings {
 
     public UrlSet urls(String name) {
         var text = text(name);
-        return text.isEmpty() ? UrlSet.EMPTY : UrlSet.parse(text);
+        return text.isEmpty() ? UrlSet.EMPTY : UrlSet.forClients(text);
     }
 
     private void takeEnvironment(Map<Flag, String> commandLine, Map<String, String> environment)
@@ -140,13 +183,18 @@ public final class Settings {
         }
     }
 
-    private void judgeSupport() {
+    private Settings judged() {
         for (var flag : Flags.all()) {
             var set = isGiven(flag.name()) && !text(flag.name()).equals(flag.defaultText());
             if (set && flag.support() == Flag.Support.IGNORED) {
                 warnings.add("--" + flag.name() + " is known but not supported: it has no effect");
             }
         }
+        if (truth("unsafe-no-fsync")) {
+            warnings.add(
+                    "--unsafe-no-fsync: a loss of power may lose or damage this member's data");
+        }
+        return this;
     }
 
     /**

@@ -9,6 +9,9 @@ public final class Usage {
               turtled [flags]
                 Start a node.
 
+              turtled --config-file FILE
+                Start a node by etcd's YAML file; other flags and variables are ignored.
+
               turtled --version
                 Show the versions.
 

@@ -39,7 +39,7 @@ public record SecurityConfig(
         warnings.addAll(peer.warnings());
         if (Stream.of(client, peer)
                 .flatMap(it -> it.listening().stream())
-                .anyMatch(it -> !it.secure())) {
+                .anyMatch(it -> !it.secure() && !it.isSocketFile())) {
             warnings.add("insecure lab: no TLS on http:// URLs; keep these ports to yourself");
         }
         long cost = settings.number("bcrypt-cost");

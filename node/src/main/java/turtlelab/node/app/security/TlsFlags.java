@@ -88,7 +88,7 @@ record TlsFlags(Settings settings, boolean ofPeers) {
         boolean wantsTls =
                 !given().equals(TlsFiles.NONE) || truth("auto-tls") || truth("client-cert-auth");
         for (var url : listening()) {
-            if (wantsTls && !url.secure()) {
+            if (wantsTls && !url.secure() && !url.isSocketFile()) {
                 all.add(
                         "The scheme of %s url %s is HTTP: no certificate counts there; use https://"
                                 .formatted(side(), url));

@@ -100,7 +100,7 @@ public final class FastPath implements AutoCloseable {
     }
 
     private void take(Line line, Receiver http) {
-        var channel = new LineChannel(line);
+        var channel = LineChannel.of(line);
         channel.pipeline()
                 .addLast(new IdleStateHandler(0, 0, bounds.idle(), TimeUnit.MILLISECONDS))
                 .addLast(new PlainConnection(this, http, bounds));

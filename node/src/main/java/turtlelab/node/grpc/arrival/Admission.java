@@ -10,9 +10,10 @@ import turtlelab.node.grpc.RequestLimits;
  * Who comes in, and into what.
  *
  * @param longest messages that announce more are refused for what they are, by others
+ * @param streams calls that one connection may have open
  * @param buffers where it is read into
  */
-public record Admission(RequestRoom room, int longest, ByteBufAllocator buffers) {
+public record Admission(RequestRoom room, int longest, int streams, ByteBufAllocator buffers) {
     private static final String NO_MORE =
             "there is no more memory outside the heap; a larger heap (TURTLED_HEAP) allows more of"
                     + " it, too";
@@ -26,6 +27,7 @@ public record Admission(RequestRoom room, int longest, ByteBufAllocator buffers)
         return new Admission(
                 new RequestRoom(limits.requestBytes(), limits.patience()),
                 limits.maxMessageBytes(),
+                limits.maxStreams() == 0 ? Integer.MAX_VALUE : limits.maxStreams(),
                 WatchedBuffers.pooled(failure -> fatal.failed(NO_MORE, failure)));
     }
 }

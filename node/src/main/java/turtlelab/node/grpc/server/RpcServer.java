@@ -106,6 +106,7 @@ public final class RpcServer implements AutoCloseable {
                         .directExecutor()
                         .intercept(new Credentials())
                         .maxInboundMessageSize(admission.longest())
+                        .maxConcurrentCallsPerConnection(admission.streams())
                         .maxInboundMetadataSize(METADATA_BYTES)
                         .flowControlWindow(RequestRoom.SMALL_BYTES)
                         .withChildOption(ChannelOption.ALLOCATOR, admission.buffers())

@@ -1,0 +1,81 @@
+package turtlelab.node.front;
+
+import java.io.IOException;
+import java.net.BindException;
+import java.net.ConnectException;
+import java.net.SocketException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Locale;
+import turtlelab.join.base.Reason;
+
+/**
+ * A Unix socket that listens, and whose file goes when it is closed. The file that a killed node
+ * has left is replaced; any other file, and a socket at which somebody listens, is left alone.
+ */
+record SocketFile(ServerSocketChannel socket, Path file) implements AutoCloseable {
+    private static final int TYPE_BITS = 0xF000;
+    private static final int SOCKET_TYPE = 0xC000;
+
+    /**
+     * Binds and listens.
+     *
+     * @throws BindException such as {@code listen unix pond.sock:1: bind: address already in use}
+     */
+    static SocketFile open(UnixDomainSocketAddress address) throws IOException {
+        var socket = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+        try {
+            clear(address);
+            return new SocketFile(socket.bind(address, ListeningSocket.BACKLOG), address.getPath());
+        } catch (IOException e) {
+            socket.close();
+            var reason = new BindException("listen unix %s: bind: %s".formatted(address, why(e)));
+            reason.initCause(e);
+            throw reason;
+        }
+    }
+
+    private static void clear(UnixDomainSocketAddress address) throws IOException {
+        var file = address.getPath();
+        if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
+            return;
+        }
+        int mode = (int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
+        if ((mode & TYPE_BITS) != SOCKET_TYPE) {
+            throw new SocketException("a file that is no socket has this name; choose another");
+        }
+        if (isDeserted(address)) {
+            Files.deleteIfExists(file);
+        }
+    }
+
+    /** Without waiting: a server that stands still has its socket all the same. */
+    private static boolean isDeserted(UnixDomainSocketAddress address) throws IOException {
+        try (var knock = SocketChannel.open(StandardProtocolFamily.UNIX)) {
+            knock.configureBlocking(false);
+            knock.connect(address);
+            return false;
+        } catch (ConnectException _) {
+            return true;
+        }
+    }
+
+    private static String why(IOException failure) {
+        var text = Reason.of(failure).toLowerCase(Locale.ROOT);
+        if (text.contains("too long")) {
+            return "the path is too long for a socket; keep it below 100 bytes";
+        }
+        return text.contains("no such file") ? text + "; make its folder first" : text;
+    }
+
+    @Override
+    public void close() throws IOException {
+        socket.close();
+        Files.deleteIfExists(file);
+    }
+}

@@ -1,0 +1,33 @@
+package turtlelab.node.lab;
+
+import turtlelab.node.consensus.log.LogDirectory;
+import turtlelab.node.storage.files.StateFolder;
+
+/** A disk for which nobody waits ({@code --unsafe-no-fsync}): no sync reaches the one below. */
+public final class UnsyncedDisk implements Passage {
+    private final Disk below;
+
+    public UnsyncedDisk(Disk below) {
+        this.below = below;
+    }
+
+    @Override
+    public LogDirectory forLog(LogDirectory real) {
+        return Passage.super.forLog(below.forLog(real));
+    }
+
+    @Override
+    public StateFolder forState(StateFolder real) {
+        return Passage.super.forState(below.forState(real));
+    }
+
+    @Override
+    public void beforeWrite() {
+        // Writes pass as they are.
+    }
+
+    @Override
+    public boolean admitSync() {
+        return false;
+    }
+}

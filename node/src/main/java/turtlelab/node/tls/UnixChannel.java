@@ -1,0 +1,118 @@
+package turtlelab.node.tls;
+
+import io.netty.buffer.ByteBuf;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelConfig;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.DefaultChannelConfig;
+import io.netty.channel.FileRegion;
+import io.netty.channel.nio.AbstractNioByteChannel;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.AlreadyBoundException;
+import java.nio.channels.AlreadyConnectedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A line that came by a Unix socket. Netty's own class for these is final, and so could not tell
+ * gRPC whom a certificate names.
+ */
+final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
+    private static final SocketAddress HERE =
+            new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+
+    private final Continuation continuation;
+    private final ChannelConfig config =
+            new DefaultChannelConfig(this) {
+                // gRPC asks each connection for TCP's keepalive, and would be warned.
+                @Override
+                public <T> boolean setOption(ChannelOption<T> option, T value) {
+                    return option.equals(ChannelOption.SO_KEEPALIVE)
+                            || super.setOption(option, value);
+                }
+            };
+
+    UnixChannel(@Nullable Channel server, Continuation continuation) {
+        super(server, continuation.socket());
+        this.continuation = continuation;
+    }
+
+    @Override
+    public Line leave(ByteBuffer unread) {
+        return continuation.leave(pipeline(), unread);
+    }
+
+    @Override
+    public ChannelConfig config() {
+        return config;
+    }
+
+    @Override
+    public boolean isActive() {
+        return isOpen();
+    }
+
+    @Override
+    protected SocketAddress localAddress0() {
+        return HERE;
+    }
+
+    @Override
+    protected SocketAddress remoteAddress0() {
+        return continuation.named(HERE);
+    }
+
+    @Override
+    protected int doReadBytes(ByteBuf into) throws IOException {
+        @SuppressWarnings("deprecation") // Netty has no other way to tell how much was asked for
+        var allotted = unsafe().recvBufAllocHandle();
+        allotted.attemptedBytesRead(into.writableBytes());
+        return into.writeBytes(continuation.socket(), into.writableBytes());
+    }
+
+    @Override
+    protected int doWriteBytes(ByteBuf bytes) throws IOException {
+        return bytes.readBytes(continuation.socket(), bytes.readableBytes());
+    }
+
+    @Override
+    protected long doWriteFileRegion(FileRegion region) throws IOException {
+        return region.transferTo(continuation.socket(), region.transferred());
+    }
+
+    /** None of our servers goes on with half a connection. */
+    @Override
+    protected ChannelFuture shutdownInput() {
+        return close();
+    }
+
+    @Override
+    protected void doDisconnect() throws Exception {
+        doClose();
+    }
+
+    @Override
+    protected void doClose() throws Exception {
+        super.doClose();
+        continuation.socket().close();
+    }
+
+    @Override
+    protected void doBind(SocketAddress address) {
+        throw new AlreadyBoundException();
+    }
+
+    @Override
+    protected boolean doConnect(SocketAddress remote, SocketAddress local) {
+        throw new AlreadyConnectedException();
+    }
+
+    @Override
+    protected void doFinishConnect() {
+        throw new AlreadyConnectedException();
+    }
+}

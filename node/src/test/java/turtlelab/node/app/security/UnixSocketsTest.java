@@ -1,0 +1,147 @@
+package turtlelab.node.app.security;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static turtlelab.node.base.Eventually.eventually;
+
+import java.io.IOException;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.base.Thorough;
+import turtlelab.join.tls.TestAuthority;
+import turtlelab.join.tls.TlsFiles;
+import turtlelab.node.app.TestNode;
+import turtlelab.node.oracle.Etcdctl;
+import turtlelab.node.oracle.RealEtcd;
+
+/** Clients at Unix sockets, asked by the unmodified etcdctl and curl. */
+final class UnixSocketsTest {
+    private static final int NETWORK = 152;
+
+    @TempDir Path folder;
+
+    @Test
+    void everyDoorIsOpenAndTheFilesGoAtTheEnd() throws Exception {
+        RealEtcd.assumeInstalled("etcdctl", "etcd-client");
+        RealEtcd.assumeInstalled("curl", "curl");
+        var metrics = folder.resolve("metrics");
+        try (var _ = start(1, "--listen-metrics-urls=unix://" + metrics)) {
+            assertThat(new Etcdctl("unix://" + pond()).run("put a b", "")).isEqualTo("OK");
+            assertThat(curl(pond(), "http://x/v3/kv/range", "-d", "{\"key\":\"YQ==\"}"))
+                    .contains("Yg==");
+            assertThat(curl(pond(), "http://x/v2/keys/a", "-XPUT", "-dvalue=c")).contains("\"c\"");
+            assertThat(curl(pond(), "http://x/health", "http://x/version"))
+                    .contains("true", "etcdserver");
+            assertThat(curl(metrics, "http://x/metrics")).contains("etcd_server_has_leader 1");
+        }
+        assertThat(pond()).doesNotExist();
+        assertThat(metrics).doesNotExist();
+    }
+
+    @Test
+    void underTlsACertificateNamesItsUser() throws Exception {
+        Thorough.only("it runs etcdctl five times");
+        RealEtcd.assumeInstalled("etcdctl", "etcd-client");
+        var authority = new TestAuthority(folder.resolve("certs"));
+        var root = authority.issue("root", "localhost");
+        var socket = folder.resolve("localhost:1");
+        try (var node = node(2)) {
+            node.start(
+                    node.entry(),
+                    "--listen-client-urls=unixs://" + socket + "," + node.clientUrl(),
+                    "--bcrypt-cost=4",
+                    "--cert-file=" + root.certificate(),
+                    "--key-file=" + root.key(),
+                    "--trusted-ca-file=" + root.authorities(),
+                    "--client-cert-auth");
+            eventually(node::healthy);
+            for (var words :
+                    List.of("user add root:r", "user grant-role root root", "auth enable")) {
+                assertThat(etcdctl(root, words)).doesNotContain("Error");
+            }
+            assertThat(etcdctl(root, "put a b")).isEqualTo("OK\n");
+            assertThat(etcdctl(authority.issue("bob"), "put a b")).contains(Visitor.DENIED);
+        }
+    }
+
+    @Test
+    void theFileOfAKilledNodeIsReplacedAndThatOfALivingOneIsNot() throws Exception {
+        try (var other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            other.bind(UnixDomainSocketAddress.of(pond()));
+            assertThatThrownBy(() -> start(3))
+                    .hasMessage("listen unix %s: bind: address already in use", pond());
+        }
+        assertThat(pond()).exists();
+        start(3).close();
+        assertThat(pond()).doesNotExist();
+    }
+
+    @Test
+    void anyOtherFileStays() throws Exception {
+        Files.writeString(pond(), "mine");
+        assertThatThrownBy(() -> start(4)).hasMessageEndingWith("choose another");
+        assertThat(pond()).hasContent("mine");
+    }
+
+    @Test
+    void aUrlIsAdvertisedAsItWasWrittenAndNoneIsForPeers() throws Exception {
+        var config = node(5).config("", "--advertise-client-urls=unix://pond.sock:0100000");
+        assertThat(config.urls().advertiseClient()).hasToString("unix://pond.sock:0100000");
+        assertThatThrownBy(() -> node(5).config("", "--listen-peer-urls=unix://pond.sock:1"))
+                .hasMessageContaining("not by Unix sockets; use http or https");
+    }
+
+    private Path pond() {
+        return folder.resolve("pond.sock:1");
+    }
+
+    private TestNode node(int number) {
+        return new TestNode(folder, NETWORK, number);
+    }
+
+    private TestNode start(int number, String... more) throws Exception {
+        var node = node(number);
+        var flags = new ArrayList<>(List.of(more));
+        flags.add("--listen-client-urls=unix://" + pond() + "," + node.clientUrl());
+        node.start(node.entry(), flags.toArray(String[]::new));
+        eventually(node::healthy);
+        return node;
+    }
+
+    /** In the socket's folder: etcdctl takes the name of its file for the name of the host. */
+    private String etcdctl(TlsFiles files, String words) throws IOException {
+        return run(
+                List.of(
+                        "etcdctl",
+                        "--endpoints=unixs://localhost:1",
+                        "--dial-timeout=20s",
+                        "--command-timeout=20s",
+                        "--cacert=" + files.authorities(),
+                        "--cert=" + files.certificate(),
+                        "--key=" + files.key()),
+                words.split(" ", -1));
+    }
+
+    private String curl(Path socket, String... words) throws IOException {
+        return run(List.of("curl", "-sS", "-m30", "--unix-socket", socket.toString()), words);
+    }
+
+    private String run(List<String> start, String... words) throws IOException {
+        var command = new ArrayList<>(start);
+        command.addAll(List.of(words));
+        var process =
+                new ProcessBuilder(command)
+                        .directory(folder.toFile())
+                        .redirectErrorStream(true)
+                        .start();
+        return new String(process.getInputStream().readAllBytes(), UTF_8);
+    }
+}
