@@ -4,6 +4,7 @@ import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import java.util.Optional;
+import turtlelab.join.base.SocketUrl;
 import turtlelab.join.tls.Tls;
 
 /**
@@ -16,7 +17,7 @@ public record Access(Tls tls, boolean prefersTls, Optional<Login> login) {
 
     /** An endpoint with its scheme. */
     public String url(String endpoint) {
-        return endpoint.contains("://")
+        return endpoint.contains("://") || SocketUrl.parse(endpoint).isPresent()
                 ? endpoint
                 : (prefersTls ? "https://" : "http://") + endpoint;
     }
@@ -24,6 +25,7 @@ public record Access(Tls tls, boolean prefersTls, Optional<Login> login) {
     /** What a channel to an endpoint is made with. */
     public ChannelCredentials credentials(String endpoint) {
         return Tls.isWantedBy(url(endpoint))
+                        || SocketUrl.parse(endpoint).filter(SocketUrl::secure).isPresent()
                 ? TlsChannelCredentials.newBuilder()
                         .keyManager(tls.keys())
                         .trustManager(tls.trust())

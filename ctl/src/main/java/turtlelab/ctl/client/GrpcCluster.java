@@ -15,6 +15,7 @@ import io.netty.channel.ChannelOption;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
+import java.net.SocketException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.function.Supplier;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import javax.net.ssl.SSLHandshakeException;
+import turtlelab.join.base.SocketUrl;
 
 /**
  * A cluster's v3 API over gRPC, behind several endpoints. Asks them in order until one answers; a
@@ -143,16 +145,30 @@ public final class GrpcCluster implements AutoCloseable {
         for (var cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof ConnectException
                     || cause instanceof NoRouteToHostException
-                    || cause instanceof SSLHandshakeException) {
+                    || cause instanceof SSLHandshakeException
+                    || isClosedSocketFile(cause)) {
                 return true;
             }
         }
         return false;
     }
 
+    /** Java has no exceptions of their own for a socket's file that is missing or forbidden. */
+    private static boolean isClosedSocketFile(Throwable failure) {
+        var text = String.valueOf(failure.getMessage());
+        return failure instanceof SocketException
+                && (text.startsWith("No such file") || text.startsWith("Permission denied"));
+    }
+
     private ManagedChannel open(String endpoint) {
+        var credentials = access.credentials(endpoint);
         var builder =
-                NettyChannelBuilder.forAddress(address(endpoint), access.credentials(endpoint))
+                SocketUrl.parse(endpoint)
+                        .map(url -> SocketChannels.to(url, credentials))
+                        .orElseGet(
+                                () ->
+                                        NettyChannelBuilder.forAddress(
+                                                address(endpoint), credentials))
                         .directExecutor()
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .withOption(

@@ -13,6 +13,7 @@ import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.flag.Flags;
 import turtlelab.ctl.flag.GlobalFlags;
 import turtlelab.ctl.wire.SrvRecords;
+import turtlelab.join.base.SocketUrl;
 
 /** The cluster that a command line names, and the limits that it sets. */
 record Connections(Whereabouts whereabouts, Patience patience, Access access) implements Clusters {
@@ -91,8 +92,8 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
 
     private Connections checked() {
         for (var endpoint : endpoints()) {
-
-            if (!endpoint.matches("(https?://)?(\\[[^]]+]|[^:/\\s]+):\\d{1,5}/?")) {
+            if (SocketUrl.parse(endpoint).isEmpty()
+                    && !endpoint.matches("(https?://)?(\\[[^]]+]|[^:/\\s]+):\\d{1,5}/?")) {
                 throw new CtlFailure(
                         Failures.FAILED,
                         "Error: context deadline exceeded\nendpoint \"%s\" is no host:port"

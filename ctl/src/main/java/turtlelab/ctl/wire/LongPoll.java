@@ -15,6 +15,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import turtlelab.join.base.SocketUrl;
 
 /**
  * Asks by the JDK's new client, which is slower to load, what the old one cannot: the head of the
@@ -47,6 +48,9 @@ public final class LongPoll {
 
     /** Asks this endpoint. */
     public Opened ask(String endpoint, Request request) throws NoReply, InterruptedException {
+        if (SocketUrl.parse(endpoint).isPresent()) {
+            return new SocketCall(wire, endpoint).open(request);
+        }
         var url = URI.create(endpoint + request.path());
         var asked = HttpRequest.newBuilder(url).method(request.method().name(), body(request));
         if (!request.type().isEmpty()) asked.header("Content-Type", request.type());

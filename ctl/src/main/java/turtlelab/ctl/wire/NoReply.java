@@ -9,6 +9,8 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
+import java.util.Locale;
+import turtlelab.join.base.SocketUrl;
 import turtlelab.join.tls.TlsTrouble;
 
 /** An endpoint gave no answer; the message is in Go's words. */
@@ -26,6 +28,13 @@ public final class NoReply extends IOException {
     /** Connecting failed, and nothing was sent. */
     static NoReply notConnected(URI url, IOException e) {
         return new NoReply(whyNot(url, e), false);
+    }
+
+    /** The same of a Unix socket. */
+    static NoReply notConnected(SocketUrl url, IOException e) {
+        var why = String.valueOf(e.getMessage()).toLowerCase(Locale.ROOT);
+        return new NoReply(
+                TlsTrouble.in(e).orElse("dial unix " + url.file() + ": connect: " + why), false);
     }
 
     private static String whyNot(URI url, IOException e) {

@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.Optional;
 import javax.net.ssl.SSLHandshakeException;
+import turtlelab.join.base.SocketUrl;
 import turtlelab.join.tls.Tls;
 
 /**
@@ -29,6 +30,9 @@ public record Wire(Duration limit, Optional<String> credentials, Tls tls) {
 
     /** Asks this endpoint. */
     public Reply ask(String endpoint, Request request) throws NoReply {
+        if (SocketUrl.parse(endpoint).isPresent()) {
+            return new SocketCall(this, endpoint).ask(request);
+        }
         var url = URI.create(endpoint + request.path());
         boolean isConnected = false;
         HttpURLConnection connection = null;

@@ -15,6 +15,7 @@ import turtlelab.ctl.flag.GlobalFlags;
 import turtlelab.ctl.wire.SrvRecords;
 import turtlelab.ctl.wire.Wire;
 import turtlelab.join.base.Deadline;
+import turtlelab.join.base.SocketUrl;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.join.tls.UnusableFile;
@@ -91,6 +92,7 @@ record V2Settings(Flags flags) {
     }
 
     private static String endpoint(String text) {
+        if (SocketUrl.parse(text).isPresent()) return text;
         var url = text.contains("://") ? text : "http://" + text;
         try {
             var uri = new URI(url);

@@ -1,16 +1,15 @@
 package turtlelab.ctl.v3.check;
 
-import java.io.IOException;
 import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import turtlelab.ctl.client.Access;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.v3.Failures;
+import turtlelab.ctl.wire.NoReply;
+import turtlelab.ctl.wire.Request;
+import turtlelab.ctl.wire.Wire;
 
 /** The memory that a node's process takes, by its own metrics. */
 record ResidentMemory(PrintStream out, Access access) {
@@ -25,15 +24,13 @@ record ResidentMemory(PrintStream out, Access access) {
      * @param when is said when they cannot be read
      */
     double of(String endpoint, String when) {
-        var url = access.url(endpoint) + "/metrics";
-        var request = HttpRequest.newBuilder(URI.create(url)).timeout(LIMIT).build();
-        try (var client = HttpClient.newBuilder().sslContext(access.tls().context()).build()) {
-            var figure = FIGURE.matcher(client.send(request, BodyHandlers.ofString()).body());
+        var wire = new Wire(LIMIT, Optional.empty(), access.tls());
+        try {
+            var figure =
+                    FIGURE.matcher(wire.ask(access.url(endpoint), Request.get("/metrics")).body());
             if (figure.find()) return Double.parseDouble(figure.group(1));
-        } catch (IOException e) {
-            out.println("fetch error: " + e.getMessage());
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
+        } catch (NoReply e) {
+            out.println("fetch error: " + e.text());
         }
         out.println(
                 "FAIL: Could not read process_resident_memory_bytes %s the put operations."

@@ -1,0 +1,103 @@
+package turtlelab.ctl.wire;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.ctl.Ran;
+import turtlelab.ctl.RealEtcd;
+import turtlelab.ctl.stage.EtcdProcess;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.tls.TestAuthority;
+
+/** Endpoints that are Unix sockets, in both APIs. */
+class UnixEndpointsTest {
+    private static final Map<String, String> PATIENT_V3 =
+            Map.of(
+                    "ETCDCTL_API",
+                    "3",
+                    "ETCDCTL_DIAL_TIMEOUT",
+                    "20s",
+                    "ETCDCTL_COMMAND_TIMEOUT",
+                    "20s");
+
+    @TempDir Path folder;
+
+    @Test
+    void bothApisReachARealEtcdAtItsSockets() throws Exception {
+        assumeTrue(RealEtcd.isInstalled(), "skipped: no etcd (apt install etcd-server)");
+        var own = new TestAuthority(folder.resolve("certs")).issue("root", "localhost");
+        var plain = "--endpoints=unix://%s/gone,unix://%s/pond:1".formatted(folder, folder);
+        var secure = "--endpoints=unixs://" + folder.resolve("pond:2");
+        try (var _ = etcd("--cert-file=" + own.certificate(), "--key-file=" + own.key())) {
+            var deadline = Deadline.in(Duration.ofMinutes(1), Clock.SYSTEM);
+            assertThat(
+                            deadline.await(
+                                    Duration.ofMillis(50),
+                                    () -> v2(plain, "set", "a", "ä").exitCode() == 0))
+                    .isTrue();
+            assertThat(v2(secure, "--ca-file=" + own.authorities(), "get", "a").out())
+                    .isEqualTo("ä\n");
+            assertThat(v2(plain, "watch", "--after-index=1", "a").out()).isEqualTo("ä\n");
+            assertThat(v2(secure, "get", "a").err()).contains("x509");
+            assertThat(Ran.ours(PATIENT_V3, plain, "put", "a", "b").out()).isEqualTo("OK\n");
+            assertThat(
+                            Ran.ours(
+                                            PATIENT_V3,
+                                            secure,
+                                            "--cacert=" + own.authorities(),
+                                            "get",
+                                            "a")
+                                    .out())
+                    .isEqualTo("a\nb\n");
+        }
+    }
+
+    @Test
+    void aSocketThatIsMissingOrSilentIsToldSo() throws Exception {
+        var file = folder.resolve("silent");
+        var endpoint = "--endpoints=unix://" + file;
+        assertThat(v2(endpoint, "get", "a").err())
+                .contains("dial unix " + file + ": connect: no such file");
+        try (var silent = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
+            silent.bind(UnixDomainSocketAddress.of(file));
+            assertThat(v2(endpoint, "--timeout=200ms", "get", "a").err())
+                    .contains("exceeded header timeout");
+        }
+    }
+
+    private static Ran v2(String... words) {
+        var all = new ArrayList<>(List.of("--no-sync", "--timeout=20s", "--total-timeout=30s"));
+        all.addAll(List.of(words));
+        return Ran.ours(Map.of("ETCDCTL_API", "2"), "", all);
+    }
+
+    /** etcd 3.4 has its sockets only in its working folder. */
+    private EtcdProcess etcd(String certificate, String key) {
+        var command =
+                List.of(
+                        "sh",
+                        "-c",
+                        "cd \"$0\" && exec etcd \"$@\"",
+                        folder.toString(),
+                        "--enable-v2",
+                        "--heartbeat-interval=20",
+                        "--election-timeout=100",
+                        "--listen-peer-urls=unix://peer:1",
+                        "--listen-client-urls=unix://pond:1,unixs://pond:2",
+                        "--advertise-client-urls=unix://pond:1",
+                        certificate,
+                        key);
+        return EtcdProcess.run(command, Map.of(), folder.resolve("log"), "localhost");
+    }
+}
