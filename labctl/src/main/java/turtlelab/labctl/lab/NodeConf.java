@@ -78,6 +78,16 @@ public record NodeConf(Map<String, String> settings) {
         return new NodeConf(changed);
     }
 
+    /** By itself etcd offers no v2 API, and only its newer logger knows levels. */
+    public NodeConf forEtcd() {
+        var all = new LinkedHashMap<>(settings);
+        all.putIfAbsent("ETCD_ENABLE_V2", "true");
+        if (settings.containsKey("ETCD_LOG_LEVEL")) {
+            all.putIfAbsent("ETCD_LOGGER", "zap");
+        }
+        return new NodeConf(all);
+    }
+
     boolean isSecured() {
         return settings.containsKey("ETCD_CERT_FILE");
     }

@@ -4,7 +4,6 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,18 +96,8 @@ public final class Programs {
             case TURTLED ->
                     Command.of(program, "--env-file", place.conf().toString())
                             .with(environment(lab));
-            case ETCD -> Command.of(program).with(ofEtcd(conf.settings()));
+            case ETCD -> Command.of(program).with(conf.forEtcd().settings());
         };
-    }
-
-    /** By itself etcd offers no v2 API, and only its newer logger knows levels. */
-    private static Map<String, String> ofEtcd(Map<String, String> settings) {
-        var all = new HashMap<>(Map.of("ETCD_ENABLE_V2", "true"));
-        if (settings.containsKey("ETCD_LOG_LEVEL")) {
-            all.put("ETCD_LOGGER", "zap");
-        }
-        all.putAll(settings);
-        return all;
     }
 
     /**

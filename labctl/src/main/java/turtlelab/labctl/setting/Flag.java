@@ -6,9 +6,10 @@ import java.util.Locale;
  * One of etcd's flags.
  *
  * @param group under which title the help tells it
+ * @param kind of its value, as the table of flags has it
  * @param hasEffect whether turtled does anything by it
  */
-record Flag(String name, String group, Form form, boolean hasEffect) {
+record Flag(String name, String group, String kind, Form form, boolean hasEffect) {
 
     /** The name in the environment and in a node's file of settings. */
     String variable() {

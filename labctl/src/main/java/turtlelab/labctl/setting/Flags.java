@@ -104,7 +104,8 @@ final class Flags {
     }
 
     private static Flag flag(String group, String... cells) {
-        return new Flag(cells[0], group, Form.of(cells[0], cells[1]), cells[3].equals("WORKS"));
+        return new Flag(
+                cells[0], group, cells[1], Form.of(cells[0], cells[1]), cells[3].equals("WORKS"));
     }
 
     private static String table() {

@@ -3,8 +3,10 @@ package turtlelab.labctl.cli.verb;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.open.ExitCodes;
@@ -13,13 +15,19 @@ import turtlelab.labctl.cli.open.NodeCount;
 import turtlelab.labctl.lab.Bootstrap;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.setting.Notation;
 
 /** {@code labctl config}. */
 @Command(
         name = "config",
         header = "Print the settings file of a node, or of all.",
         description = "As it stands on the node; where the lab is not raised, as it would be.",
-        footer = {"%nExamples:", "  labctl config", "  labctl config turtle1"})
+        footer = {
+            "%nExamples:",
+            "  labctl config",
+            "  labctl config turtle1",
+            "  labctl config turtle1 --format yaml >turtle1.yaml"
+        })
 public final class ConfigCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
@@ -30,6 +38,19 @@ public final class ConfigCommand implements Callable<Integer> {
             paramLabel = "NODE",
             description = "Whose settings; all when none is named.")
     private List<String> names = List.of();
+
+    @Option(
+            names = "--format",
+            paramLabel = "FORMAT",
+            description = "To start the node by hand, on turtled or etcd: yaml, env or flags.")
+    private @Nullable Format format;
+
+    /** The three ways in which etcd takes its settings. */
+    enum Format {
+        YAML,
+        ENV,
+        FLAGS
+    }
 
     @Override
     public Integer call() {
@@ -42,9 +63,18 @@ public final class ConfigCommand implements Callable<Integer> {
         var out = options.session().streams().out();
         for (var node : nodes) {
             out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
-            out.print(conf(lab, node, raised).render());
+            out.print(text(conf(lab, node, raised)));
         }
         return ExitCodes.OK;
+    }
+
+    private String text(NodeConf conf) {
+        return switch (format) {
+            case null -> conf.render();
+            case ENV -> conf.forEtcd().render();
+            case YAML -> Notation.yaml(conf.forEtcd().settings());
+            case FLAGS -> Notation.flags(conf.forEtcd().settings());
+        };
     }
 
     private static NodeConf conf(LiveLab lab, NodeSpec node, Optional<LiveLab> raised) {

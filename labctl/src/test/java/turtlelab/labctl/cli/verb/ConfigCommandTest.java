@@ -28,6 +28,16 @@ class ConfigCommandTest {
     }
 
     @Test
+    void eachFormatHasWhatEtcdNeedsToBeTheSameNode() {
+        assertThat(labctl("config", "turtle1", "--format", "env").out())
+                .isEqualTo(labctl("config", "turtle1").out() + "ETCD_ENABLE_V2=\"true\"\n");
+        assertThat(labctl("config", "turtle1", "--format", "yaml").out())
+                .contains("name: \"turtle1\"\n", "enable-v2: true\n");
+        assertThat(labctl("config", "turtle1", "--format", "flags").out())
+                .contains(" --name=turtle1 ", " --enable-v2=true");
+    }
+
+    @Test
     void configWithoutANodeShowsAll() {
         var all = labctl("config");
         assertThat(all.exitCode()).isZero();

@@ -1,0 +1,93 @@
+package turtlelab.labctl.setting;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import turtlelab.ctl.flag.GoDuration;
+import turtlelab.drivers.exec.Command;
+import turtlelab.join.yaml.ConfigKeys;
+
+/**
+ * A node's variables in etcd's other two notations. Those that are no flag are left out: they set
+ * nothing.
+ */
+public final class Notation {
+    private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
+
+    /** By a file, etcd 3.4 has its gateway off unless it is told. */
+    private static final String GATEWAY = "ETCD_ENABLE_GRPC_GATEWAY";
+
+    private Notation() {}
+
+    /** One line, quoted for a shell. */
+    public static String flags(Map<String, String> variables) {
+        var words = new ArrayList<String>();
+        byFlag(variables).forEach((flag, value) -> words.add("--" + flag.name() + "=" + value));
+        return Command.of(words).shown() + System.lineSeparator();
+    }
+
+    /** A file for {@code --config-file}. */
+    public static String yaml(Map<String, String> variables) {
+        var all = new LinkedHashMap<>(variables);
+        all.putIfAbsent(GATEWAY, "true");
+        var sections = new LinkedHashMap<String, List<String>>();
+        byFlag(all)
+                .forEach(
+                        (flag, value) -> {
+                            var place = ConfigKeys.placeOf(flag.name());
+                            int dot = place.indexOf('.');
+                            sections.computeIfAbsent(
+                                            place.substring(0, Math.max(0, dot)),
+                                            _ -> new ArrayList<>())
+                                    .add(place.substring(dot + 1) + ": " + value(flag, value));
+                        });
+        return sections.entrySet().stream()
+                .flatMap(it -> lines(it.getKey(), it.getValue()))
+                .collect(Collectors.joining(System.lineSeparator(), "", System.lineSeparator()));
+    }
+
+    private static Stream<String> lines(String section, List<String> keys) {
+        return section.isEmpty()
+                ? keys.stream()
+                : Stream.concat(Stream.of(section + ":"), keys.stream().map(it -> "  " + it));
+    }
+
+    private static Map<Flag, String> byFlag(Map<String, String> variables) {
+        var values = new LinkedHashMap<Flag, String>();
+        variables.forEach(
+                (name, value) ->
+                        Flags.find(name)
+                                .filter(flag -> flag.variable().equals(name) && !value.isEmpty())
+                                .ifPresent(flag -> values.put(flag, value)));
+        return values;
+    }
+
+    private static String value(Flag flag, String text) {
+        if (ConfigKeys.isList(flag.name())) {
+            return Stream.of(text.split(",", -1))
+                    .map(Notation::quoted)
+                    .collect(Collectors.joining(", ", "[", "]"));
+        }
+        return switch (flag.kind()) {
+            case "BOOL" -> String.valueOf(TRUE.contains(text));
+            case "UINT", "INT" -> text.replaceFirst("^0+(?=[0-9])", ""); // else it were octal
+            case "DURATION" ->
+                    GoDuration.parse(text)
+                            .map(Duration::toNanos)
+                            .map(String::valueOf)
+                            .orElse(quoted(text));
+            default -> quoted(text);
+        };
+    }
+
+    /** YAML reads a text of JSON. */
+    private static String quoted(String text) {
+        return TextNode.valueOf(text).toString();
+    }
+}
