@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.labctl.lab.Engine;
 
 /**
- * What keeps a cluster in shape, typed on each engine with its own etcdctl: a snapshot's file is of
- * one engine, and so is who can read it.
+ * What keeps a cluster in shape, typed on each engine with its own etcdctl: a data dir is of one
+ * engine, and so is who can restore a snapshot into it.
  */
 @ParameterizedClass
 @MethodSource("turtlelab.features.transcript.Walk#engines")

@@ -1,7 +1,10 @@
 package turtlelab.labctl.lab;
 
 import com.fasterxml.jackson.annotation.JsonValue;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What a node runs: ours, or the real one beside which ours is measured. */
 public enum Engine {
@@ -12,6 +15,24 @@ public enum Engine {
     @JsonValue
     public String word() {
         return name().toLowerCase(Locale.ROOT);
+    }
+
+    /** What the data in this folder are and how they come over, if they are the other engine's. */
+    public Optional<String> refusal(Path data) {
+        var database = data.resolve("member/snap/db");
+        boolean isOurs = Files.exists(data.resolve("member/state.mv"));
+        return switch (this) {
+            case ETCD ->
+                    Optional.of(
+                                    ("%s is the data dir of a turtled, which etcd cannot read: start turtled on it, run `etcdctl snapshot save FILE`, and raise a new lab with `labctl up --engine etcd --from FILE`")
+                                            .formatted(data))
+                            .filter(_ -> isOurs);
+            case TURTLED ->
+                    Optional.of(
+                                    ("%s is the data dir of etcd itself: move it away, and raise a new lab with `labctl up --from` and its member/snap/db")
+                                            .formatted(data))
+                            .filter(_ -> !isOurs && Files.exists(database));
+        };
     }
 
     @Override

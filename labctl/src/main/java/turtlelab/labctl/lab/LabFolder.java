@@ -137,6 +137,15 @@ public final class LabFolder {
         Tree.remove(certificates());
         try {
             Files.deleteIfExists(record());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        removeIfEmpty();
+    }
+
+    /** Leaves no trace where nothing was made. */
+    public void removeIfEmpty() {
+        try {
             try (var left = Files.list(path)) {
                 if (left.findAny().isPresent()) {
                     return; // not ours

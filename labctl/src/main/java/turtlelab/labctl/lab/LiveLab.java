@@ -98,6 +98,10 @@ public final class LiveLab {
         return lodge;
     }
 
+    public Programs programs() {
+        return programs;
+    }
+
     public Clock time() {
         return time;
     }
@@ -256,6 +260,10 @@ public final class LiveLab {
     /** Starts the node's daemon with the data that are here; leaves a living one alone. */
     public void launch(NodeSpec node) {
         if (keepsFilesHere(node)) {
+            var refusal = lab.engine().refusal(driver.place(node).data());
+            if (refusal.isPresent()) {
+                throw new LabFailure(LabFailure.Kind.REFUSED, refusal.get());
+            }
             Origin.settle(driver.place(node).conf(), folder.path());
         }
         driver.launch(node, driver.carriesTheDaemon() ? Programs.installed(lab) : daemon(node));

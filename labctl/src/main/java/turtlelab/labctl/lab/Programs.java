@@ -143,10 +143,15 @@ public final class Programs {
         };
     }
 
-    private Path turtled() {
+    /** The program of turtled, if it is on this machine. */
+    public Optional<Path> ownDaemon() {
         return home.map(folder -> folder.resolve(TURTLED))
                 .filter(Files::isExecutable)
-                .or(() -> onPath("turtled"))
+                .or(() -> onPath("turtled"));
+    }
+
+    private Path turtled() {
+        return ownDaemon()
                 .orElseThrow(
                         () ->
                                 missing(

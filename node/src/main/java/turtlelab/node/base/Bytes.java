@@ -37,6 +37,11 @@ public final class Bytes implements Comparable<Bytes> {
         return wrap(text.getBytes(StandardCharsets.UTF_8));
     }
 
+    /** The eight bytes of a number, the highest first. */
+    public static Bytes of(long number) {
+        return wrap(ByteBuffer.allocate(Long.BYTES).putLong(number).array());
+    }
+
     public int length() {
         return raw.length;
     }

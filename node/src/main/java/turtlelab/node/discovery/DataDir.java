@@ -18,6 +18,11 @@ import java.util.Set;
 public final class DataDir implements AutoCloseable {
     private static final Set<PosixFilePermission> OWNER_ONLY =
             PosixFilePermissions.fromString("rwx------");
+    private static final String NOT_FOR_ETCD =
+            """
+            This is the data dir of a turtled, which etcd cannot read: start turtled on it, run
+            `etcdctl snapshot save FILE`, and then etcd's own `etcdctl snapshot restore FILE`.
+            """;
 
     private final Path path;
     private final FileChannel lock;
@@ -39,13 +44,14 @@ public final class DataDir implements AutoCloseable {
     /**
      * Creates the directory if need be, closes it to others, and locks it.
      *
-     * @throws Unusable when another process uses it or it is a file
+     * @throws Unusable when another process uses it, it is a file, or it is etcd's
      */
     public static DataDir open(Path path) throws IOException {
         var member = path.resolve("member");
         if (Files.exists(path) && !Files.isDirectory(path)) {
             throw new Unusable("the data dir " + path + " is not a directory");
         }
+        refuseEtcds(path, member);
         Files.createDirectories(member, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
         Files.setPosixFilePermissions(path, OWNER_ONLY);
         Files.setPosixFilePermissions(member, OWNER_ONLY);
@@ -60,7 +66,34 @@ public final class DataDir implements AutoCloseable {
                             + file
                             + "\"");
         }
+        if (Files.exists(member.resolve("identity"))) {
+            keepEtcdOut(member);
+        }
         return new DataDir(path, channel);
+    }
+
+    /** Before anything is made or changed in it. */
+    private static void refuseEtcds(Path path, Path member) throws Unusable {
+        var database = member.resolve("snap").resolve("db");
+        if (Files.exists(database) && !Files.exists(member.resolve("state.mv"))) {
+            throw new Unusable(
+                    ("%s is the data dir of etcd itself: stop that etcd, and bring its data over"
+                                    + " with `turtled snapshot restore %s --skip-hash-check"
+                                    + " --data-dir NEW`")
+                            .formatted(path, database));
+        }
+    }
+
+    /**
+     * etcd would take our log for a damaged one of its own, which its newer versions mend by cutting
+     * it off. A file where it wants a folder stops it before that.
+     */
+    private static void keepEtcdOut(Path member) {
+        try {
+            Files.writeString(member.resolve("snap"), NOT_FOR_ETCD, StandardOpenOption.CREATE_NEW);
+        } catch (IOException _) {
+            // it is there, or the disk is full: the next start tries again
+        }
     }
 
     public Path path() {
@@ -80,6 +113,7 @@ public final class DataDir implements AutoCloseable {
     /** Notes for ever who the node is; durable on return. */
     public void identify(Identity identity) throws IOException {
         IdentityFile.write(member().resolve("identity"), identity);
+        keepEtcdOut(member());
     }
 
     @Override

@@ -14,8 +14,12 @@ import turtlelab.node.storage.Table;
  * version. Apply thread; {@link #table} is immutable and for everybody.
  */
 public final class MemberRecords {
+    public static final String TABLE = "members";
+
+    /** The cluster version until the members have agreed on one. */
+    public static final String UNDECIDED = "not_decided";
+
     private static final Bytes VERSION = Bytes.utf8("clusterVersion");
-    private static final String UNDECIDED = "not_decided";
 
     private final Table table;
     private final TreeMap<MemberId, Attributes> published = new TreeMap<>();

@@ -4,6 +4,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.HeapShares;
+import turtlelab.node.state.alarm.Alarms;
 import turtlelab.node.state.kv.KvStore;
 import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Mark;
@@ -16,7 +17,7 @@ import turtlelab.node.storage.Table;
  * cluster version) does not.
  */
 public final class Restoration implements ImageSink {
-    private static final Set<String> OF_MEMBERS = Set.of("members", "alarms");
+    private static final Set<String> OF_MEMBERS = Set.of(MemberRecords.TABLE, Alarms.TABLE);
 
     private final Storage storage;
     private @Nullable Table table;

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.function.Function;
 import turtlelab.node.state.alarm.Alarms;
 import turtlelab.node.state.alarm.RaisedAlarm;
+import turtlelab.node.state.auth.AccountRows;
 import turtlelab.node.state.auth.AccountStore;
 import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.state.auth.Asker;
@@ -48,15 +49,15 @@ public final class State implements StateView {
 
     private State(Storage storage, Function<Leases, KvStore> opening) {
         this.storage = storage;
-        this.leases = new Leases(storage.table("leases"));
+        this.leases = new Leases(storage.table(Leases.TABLE));
         this.kv = opening.apply(leases);
         this.v2Entries = new TreeEntries(storage.table("v2.nodes"));
         this.v2Events = new TreeEntries(storage.table("v2.events"));
         this.v2 = V2Tree.load(v2Entries, v2Events);
         this.v2Auth = new V2AuthStore(new TreeEntries(storage.table("v2.auth")));
-        this.members = new MemberRecords(storage.table("members"));
-        this.alarms = new Alarms(storage.table("alarms"));
-        this.accounts = new AccountStore(storage.table("accounts"));
+        this.members = new MemberRecords(storage.table(MemberRecords.TABLE));
+        this.alarms = new Alarms(storage.table(Alarms.TABLE));
+        this.accounts = new AccountStore(storage.table(AccountRows.TABLE));
         this.published = moment(storage.mark().index());
     }
 

@@ -13,7 +13,7 @@ import turtlelab.node.base.Bytes;
  * and mark), then for each table its name followed by its entries in order ({@code key length (4),
  * key, value}), last the number of entries and the CRC32C of every byte before it.
  */
-final class ImageFormat {
+public final class ImageFormat {
     static final int FRAME_LIMIT = 64 << 20;
 
     private static final byte[] MAGIC = "turtle-image-1\n".getBytes(StandardCharsets.US_ASCII);
@@ -25,20 +25,11 @@ final class ImageFormat {
 
     private ImageFormat() {}
 
-    /** Bytes of the first frame and the last one. */
-    static long lengthAround(Mark mark) {
-        long header = (long) FRAME_HEADER + MAGIC.length + mark.encoded().length();
-        return header + FRAME_HEADER + Long.BYTES + Integer.BYTES;
-    }
-
-    /** Bytes of the frame that begins a table. */
-    static long length(String table) {
-        return FRAME_HEADER + (long) table.getBytes(StandardCharsets.UTF_8).length;
-    }
-
-    /** Bytes of the frame of an entry. */
-    static long length(byte[] key, byte[] value) {
-        return FRAME_HEADER + Integer.BYTES + (long) key.length + value.length;
+    /** Whether these first bytes are those of an image. */
+    public static boolean beginsWith(Bytes front) {
+        var end = FRAME_HEADER + MAGIC.length;
+        return front.length() >= end
+                && Arrays.equals(front.raw(), FRAME_HEADER, end, MAGIC, 0, MAGIC.length);
     }
 
     /** Makes frames; they are taken away in pieces of any size. */
@@ -94,7 +85,7 @@ final class ImageFormat {
     /**
      * Reads frames out of pieces of any size; refuses the first byte that is not as it should be.
      */
-    static final class Decoder {
+    public static final class Decoder {
         private final ImageSink sink;
         private final CRC32C crc = new CRC32C();
         private byte[] kept = new byte[1 << 16];
@@ -102,11 +93,11 @@ final class ImageFormat {
         private byte last;
         private long entries;
 
-        Decoder(ImageSink sink) {
+        public Decoder(ImageSink sink) {
             this.sink = sink;
         }
 
-        void write(ByteBuffer bytes) throws IOException {
+        public void write(ByteBuffer bytes) throws IOException {
             var count = bytes.remaining();
             if (kept.length - size < count) {
                 kept = Arrays.copyOf(kept, Math.max(size + count, 2 * kept.length));
@@ -132,7 +123,7 @@ final class ImageFormat {
         }
 
         /** Whether the image is whole, whatever may follow it. */
-        boolean ended() {
+        public boolean ended() {
             return last == END;
         }
 

@@ -4,6 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import org.h2.mvstore.Cursor;
 import org.h2.mvstore.MVStore;
 import org.h2.mvstore.RootReference;
@@ -15,7 +16,7 @@ import turtlelab.node.base.Bytes;
  * At no time is more than one entry of it in the heap. The form is {@link ImageFormat}'s.
  */
 public final class ImageReader implements AutoCloseable {
-    private final Pin pin;
+    private final Runnable unpin;
     private final Mark mark;
     private final List<Content> contents;
     private final Iterator<Content> tables;
@@ -24,8 +25,8 @@ public final class ImageReader implements AutoCloseable {
     private Runnable whenClosed = () -> {};
     private boolean finished;
 
-    ImageReader(Pin pin, Mark mark, List<Content> contents) {
-        this.pin = pin;
+    ImageReader(Runnable unpin, Mark mark, List<Content> contents) {
+        this.unpin = unpin;
         this.mark = mark;
         this.contents = contents;
         this.tables = contents.iterator();
@@ -37,16 +38,19 @@ public final class ImageReader implements AutoCloseable {
         return mark;
     }
 
-    /** How many bytes it has in all. Slow: it reads everything once. */
-    public long length() {
-        var length = ImageFormat.lengthAround(mark);
-        for (var table : contents) {
-            length += ImageFormat.length(table.name);
-            for (var walk = table.entries(); walk.hasNext(); ) {
-                length += ImageFormat.length(walk.next(), walk.getValue());
-            }
-        }
-        return length;
+    /** Walks over one table from its start, however much has been read. */
+    public Table.Entries entries(String table) {
+        return contents.stream()
+                .filter(it -> it.name.equals(table))
+                .findFirst()
+                .map(it -> new Table.Entries(it.entries()))
+                .orElseThrow(() -> new IllegalArgumentException("no table " + table));
+    }
+
+    /** The same moment without these tables, from its start; good while this one is open. */
+    public ImageReader without(Set<String> names) {
+        var rest = contents.stream().filter(it -> !names.contains(it.name)).toList();
+        return new ImageReader(() -> {}, mark, rest);
     }
 
     /** Puts the next bytes into the buffer; returns their number, -1 at the end. */
@@ -65,7 +69,7 @@ public final class ImageReader implements AutoCloseable {
 
     @Override
     public void close() {
-        pin.close();
+        unpin.run();
         whenClosed.run();
     }
 

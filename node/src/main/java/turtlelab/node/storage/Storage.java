@@ -269,7 +269,7 @@ public final class Storage implements AutoCloseable {
      */
     public ImageReader image(Mark mark) {
         commit(mark);
-        return new ImageReader(pin(), mark, ImageReader.contents(this, store));
+        return new ImageReader(pin()::close, mark, ImageReader.contents(this, store));
     }
 
     /**

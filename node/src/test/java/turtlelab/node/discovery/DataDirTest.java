@@ -27,6 +27,25 @@ final class DataDirTest {
     @TempDir Path directory;
 
     @Test
+    void thatOfEtcdIsNamedAndLeftAsItIs() throws IOException {
+        var snap = Files.createDirectories(directory.resolve("member/snap"));
+        var database = Files.createFile(snap.resolve("db"));
+
+        assertThatThrownBy(() -> DataDir.open(directory))
+                .hasMessageContainingAll("data dir of etcd", "snapshot restore " + database);
+
+        assertThat(directory.resolve("member").toFile().list()).containsExactly("snap");
+    }
+
+    @Test
+    void oursStaysOursWhenEtcdHasLeftItsDatabaseInIt() throws IOException {
+        Files.createFile(Files.createDirectories(directory.resolve("member/snap")).resolve("db"));
+        Files.createFile(directory.resolve("member/state.mv"));
+
+        DataDir.open(directory).close();
+    }
+
+    @Test
     void anIdentityIsReadAsItWasWritten() throws IOException {
         try (var data = DataDir.open(directory.resolve("d"))) {
             assertThat(data.identity()).isEmpty();

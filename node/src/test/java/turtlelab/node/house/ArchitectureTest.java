@@ -30,10 +30,10 @@ class ArchitectureTest implements TopDown {
                     List.of("front"),
                     List.of("peer"),
                     List.of("discovery", "tls"),
-                    List.of("member", "lease", "watch", "auth", "maintenance", "auto"),
+                    List.of("member", "lease", "watch", "auth", "maintenance", "auto", "snapshot"),
                     List.of("replica"),
                     List.of("state", "consensus"),
-                    List.of("storage"),
+                    List.of("storage", "bolt"),
                     List.of("base"));
 
     private static final JavaClasses CLASSES = LAYERS.classes();

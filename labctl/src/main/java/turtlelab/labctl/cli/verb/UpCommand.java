@@ -1,5 +1,6 @@
 package turtlelab.labctl.cli.verb;
 
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import turtlelab.labctl.cli.open.Within;
 import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Relayed;
+import turtlelab.labctl.lab.action.Restore;
 import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.lab.look.Look;
 
@@ -36,6 +38,7 @@ import turtlelab.labctl.lab.look.Look;
             "%nExamples:",
             "  labctl up                          three turtles of our own",
             "  labctl up 5 --engine etcd          five nodes running the real etcd",
+            "  labctl up --from backup.db         with the data of a snapshot",
             "  labctl up --set quota-backend-bytes=16M"
         })
 public final class UpCommand implements Callable<Integer> {
@@ -65,6 +68,13 @@ public final class UpCommand implements Callable<Integer> {
             description = "Make certificates, and demand them on all ports: see `labctl certs`.")
     private boolean tls;
 
+    @Option(
+            names = "--from",
+            paramLabel = "FILE",
+            description =
+                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.6, or of a stopped etcd's member/snap/db.")
+    private @Nullable Path from;
+
     @Option(names = "--json", description = "Print the nodes as JSON.")
     private boolean json;
 
@@ -82,6 +92,9 @@ public final class UpCommand implements Callable<Integer> {
                                     progress.note(
                                             PrintedFaults.line(it, Book.now())
                                                     + ": see `labctl fault heal`"));
+            if (from != null) {
+                new Restore(lab, progress).from(session.folder().resolve(from));
+            }
             new Up(lab, progress, within.limit())
                     .run(Optional.ofNullable(relay).or(lab.lodge()::wanted).orElse(Relayed.PEERS));
         }

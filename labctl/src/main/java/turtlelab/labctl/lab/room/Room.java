@@ -46,8 +46,17 @@ public record Room(LiveLab lab) {
             findings.add(supplies.memory(here, isNew ? nodes.size() : 0));
             findings.add(supplies.disk(here));
             findings.addAll(new Leftovers(lab).findings(nodes));
+            findings.addAll(ofOtherEngine(nodes));
         }
         return findings;
+    }
+
+    private List<Finding> ofOtherEngine(List<NodeSpec> nodes) {
+        return nodes.stream()
+                .filter(lab::keepsFilesHere)
+                .flatMap(it -> lab.lab().engine().refusal(lab.driver().place(it).data()).stream())
+                .map(what -> Finding.problem(what, ""))
+                .toList();
     }
 
     /**

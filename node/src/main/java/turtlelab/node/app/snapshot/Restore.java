@@ -24,9 +24,10 @@ import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.Identity;
 import turtlelab.node.discovery.UrlComparison;
 import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.snapshot.Checksum;
+import turtlelab.node.snapshot.SnapshotFile;
 import turtlelab.node.state.Restoration;
 import turtlelab.node.storage.Mark;
-import turtlelab.node.storage.SnapshotFile;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -43,8 +44,8 @@ final class Restore {
         this.flags = flags;
     }
 
-    /** Who the member is, and the revision it begins with. */
-    record Restored(Identity identity, long revision) {}
+    /** Who the member is, the revision it begins with, and what the user should know. */
+    record Restored(Identity identity, long revision, List<String> warnings) {}
 
     /**
      * Does it.
@@ -56,15 +57,26 @@ final class Restore {
         if (Files.exists(target)) {
             throw new IOException("data-dir \"" + target + "\" exists");
         }
-        var file = SnapshotFile.open(snapshot, flags.skipHashCheck());
+        if (Files.exists(flags.walDir())) {
+            throw new IOException("wal-dir \"" + flags.walDir() + "\" exists");
+        }
         var identity = identity();
-        var part = target.resolveSibling(target.getFileName() + ".part");
-        remove(part);
+        var checksum = flags.skipHashCheck() ? Checksum.IGNORED : Checksum.REQUIRED;
+        try (var file = SnapshotFile.open(snapshot, checksum)) {
+            return new Restored(identity, make(target, file, identity), file.warnings());
+        }
+    }
+
+    /** It grows under a name that nobody else has, so nobody's folder is removed for it. */
+    private long make(Path target, SnapshotFile file, Identity identity) throws IOException {
+        var parent = Objects.requireNonNull(target.toAbsolutePath().getParent());
+        Files.createDirectories(parent);
+        var part = Files.createTempDirectory(parent, target.getFileName() + ".part-");
         try {
             var revision = fill(part, file, identity);
             Files.move(part, target, StandardCopyOption.ATOMIC_MOVE);
-            syncParent(target);
-            return new Restored(identity, revision);
+            sync(parent);
+            return revision;
         } finally {
             remove(part);
         }
@@ -121,9 +133,8 @@ final class Restore {
         return membership;
     }
 
-    private static void syncParent(Path path) throws IOException {
-        var parent = Objects.requireNonNull(path.toAbsolutePath().getParent());
-        try (var channel = FileChannel.open(parent, StandardOpenOption.READ)) {
+    private static void sync(Path folder) throws IOException {
+        try (var channel = FileChannel.open(folder, StandardOpenOption.READ)) {
             channel.force(true);
         }
     }

@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
-import turtlelab.node.state.Inventory;
-import turtlelab.node.storage.SnapshotFile;
+import turtlelab.node.snapshot.Checksum;
+import turtlelab.node.snapshot.SnapshotFile;
 
 /**
  * {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE [flags]}. They
@@ -20,6 +20,9 @@ public final class SnapshotCommand {
             Usage: turtled snapshot status FILE
                    turtled snapshot restore FILE [flags]
 
+            FILE is a snapshot of turtled or of etcd 3.4 to 3.6, or the member/snap/db of a stopped
+            etcd.
+
             status prints what the file holds, as one line of JSON. restore makes the data dir of
             one member of a new cluster out of it; run it once for each member of the list, with
             the same file and its own --name.
@@ -30,7 +33,7 @@ public final class SnapshotCommand {
               --initial-advertise-peer-urls 'http://localhost:2380'
               --data-dir 'NAME.etcd'
               --wal-dir ''
-              --skip-hash-check        for a file without its checksum
+              --skip-hash-check        for a file without a checksum, such as member/snap/db
               --bump-revision N        begin N revisions later, so that no revision that a client
                                        has seen comes again
               --mark-compacted         end watches from before the restoration, so that their
@@ -76,21 +79,24 @@ public final class SnapshotCommand {
     }
 
     private void status(Path path) throws IOException {
-        var file = SnapshotFile.open(path, false);
-        var found = new Inventory();
-        file.read(found);
-        out.println(
-                "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
-                        .formatted(
-                                found.hash(),
-                                found.revision(),
-                                found.entries(),
-                                file.imageBytes()));
+        try (var file = SnapshotFile.open(path, Checksum.IF_PRESENT)) {
+            var found = file.inventory();
+            out.println(
+                    "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
+                            .formatted(
+                                    found.hash(), found.revision(), found.entries(), found.bytes()));
+            warn(file.warnings());
+        }
+    }
+
+    private void warn(List<String> warnings) {
+        warnings.forEach(warning -> err.println("Warning: " + warning));
     }
 
     private void restore(Path snapshot, List<String> words) throws IOException {
         var flags = RestoreFlags.parse(words);
         var restored = new Restore(flags).from(snapshot);
+        warn(restored.warnings());
         err.println(
                 "restored snapshot %s at revision %d into %s, as member %s of the new cluster %s"
                         .formatted(

@@ -1,10 +1,11 @@
 package turtlelab.node.grpc.maintenance;
 
-import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
+import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.channels.ClosedChannelException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -13,18 +14,17 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.Caller;
 import turtlelab.node.grpc.stream.Conversation;
 import turtlelab.node.replica.Replica;
+import turtlelab.node.snapshot.SnapshotExport;
 import turtlelab.node.storage.ImageReader;
-import turtlelab.node.storage.SnapshotExport;
 
 /**
- * The Snapshot call: an image of this member's whole state in pieces of 32 KiB, and a SHA-256 of
- * all of them as the last piece, as in etcd. Works without a quorum and on learners. Each stream
+ * The Snapshot call: this member's whole state as a database of etcd, in pieces, and a SHA-256 of
+ * all of them as the last piece. Works without a quorum and on learners. Each stream
  * has a virtual thread of its own, {@code snapshot-stream}, which reads only as fast as the client
  * takes; who takes nothing for a minute is given up, since the image holds disk space.
  */
 public final class SnapshotStream implements Conversation<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
-    private static final int PIECE_BYTES = 32 << 10;
     private static final int PATIENCE_SECONDS = 60;
 
     private final Replica replica;
@@ -72,30 +72,27 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
             caller.fail(EtcdError.TIMED_OUT);
             return;
         }
-        try (var export = new SnapshotExport(image)) {
-            send(export);
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-        } catch (RuntimeException e) {
+        try (image) {
+            SnapshotExport.send(image, this::send);
+            caller.end();
+        } catch (ClosedChannelException _) {
+            LOG.debug("nobody waits for the rest of a snapshot");
+        } catch (IOException | RuntimeException e) {
             LOG.error("a snapshot could not be read", e);
             caller.fail(EtcdError.INTERNAL);
         }
     }
 
-    private void send(SnapshotExport export) throws InterruptedException {
-        while (export.remaining() > 0) {
+    private void send(ByteBuffer piece, long remaining) throws ClosedChannelException {
+        try {
             if (!awaitReady()) {
-                return;
+                throw new ClosedChannelException();
             }
-            var piece = ByteBuffer.allocate(PIECE_BYTES);
-            export.read(piece);
-            send(export.remaining(), UnsafeByteOperations.unsafeWrap(piece));
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+            throw new ClosedChannelException();
         }
-        send(0, ByteString.copyFrom(export.checksum()));
-        caller.end();
-    }
-
-    private void send(long remaining, ByteString blob) {
+        var blob = UnsafeByteOperations.unsafeWrap(piece);
         caller.send(
                 SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(blob).build());
     }

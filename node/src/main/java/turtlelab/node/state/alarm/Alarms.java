@@ -15,6 +15,8 @@ import turtlelab.node.storage.Table;
  * and for everybody.
  */
 public final class Alarms {
+    public static final String TABLE = "alarms";
+
     private final Table table;
     private final TreeSet<RaisedAlarm> raised = new TreeSet<>();
 

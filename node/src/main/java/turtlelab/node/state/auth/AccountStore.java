@@ -14,9 +14,9 @@ import turtlelab.node.storage.Table;
 
 /** Keeps the accounts, in a table whose keys are a letter for the kind and a name. Apply thread. */
 public final class AccountStore {
-    private static final char HEAD = 'h';
-    private static final char USER = 'u';
-    private static final char ROLE = 'r';
+    static final char HEAD = 'h';
+    static final char USER = 'u';
+    static final char ROLE = 'r';
     private final Table table;
     private final Map<String, User> users = new HashMap<>();
     private final Map<String, List<Permission>> roles = new HashMap<>();

@@ -54,6 +54,11 @@ public final class Accounts {
         return head.revision();
     }
 
+    /** The revision at which authentication was turned off last, which ended all logins. */
+    public long disabledAt() {
+        return head.disabledAt();
+    }
+
     public Optional<User> user(String name) {
         return Optional.ofNullable(users.get(name));
     }

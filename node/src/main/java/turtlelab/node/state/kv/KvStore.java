@@ -1,6 +1,10 @@
 package turtlelab.node.state.kv;
 
-import java.nio.ByteBuffer;
+import static turtlelab.node.state.kv.KvTables.COMPACTED;
+import static turtlelab.node.state.kv.KvTables.META;
+import static turtlelab.node.state.kv.KvTables.REVISION;
+import static turtlelab.node.state.kv.KvTables.REVISIONS;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
@@ -37,16 +41,12 @@ public final class KvStore {
     /** Of a store that was never written to. */
     public static final long FIRST_REVISION = 1;
 
-    private static final String META = "kv.meta";
-    private static final String REVISIONS = "kv.revisions";
-    private static final Bytes REVISION = Bytes.utf8("revision");
-    private static final Bytes COMPACTED = Bytes.utf8("compacted");
     private static final Bytes REMOVED = Bytes.utf8("removed");
 
     /**
      * The compacted revision of a store that was never compacted: etcd takes 0 for a compaction.
      */
-    private static final long NEVER = -1;
+    public static final long NEVER = -1;
 
     private final Storage storage;
     private final Table meta;
@@ -102,17 +102,6 @@ public final class KvStore {
         if (number(REMOVED, NEVER) < applied.compacted()) {
             compaction.begin(applied.compacted());
         }
-    }
-
-    /**
-     * The newest revision that one entry of a storage's tables tells of; 0 for none. For those who
-     * look at an image without opening the store.
-     */
-    public static long revisionIn(String table, Bytes key, Bytes value) {
-        if (table.equals(REVISIONS)) {
-            return Revisions.mainAt(key);
-        }
-        return table.equals(META) && key.equals(REVISION) ? value.asByteBuffer().getLong() : 0;
     }
 
     /** Opens the store in its tables of the storage, reading every version once. */
@@ -257,9 +246,7 @@ public final class KvStore {
     }
 
     private void put(Bytes name, long number) {
-        var bytes = new byte[Long.BYTES];
-        ByteBuffer.wrap(bytes).putLong(number);
-        meta.put(name, Bytes.wrap(bytes));
+        meta.put(name, Bytes.of(number));
     }
 
     /** Reads at the published moment, and again when a compaction came in between. */

@@ -44,12 +44,20 @@ final class Revisions {
         this.parts = parts;
     }
 
-    /** The main revision of a key of the table. */
-    static long mainAt(Bytes place) {
-        return Packed.mainOf(place.asByteBuffer().getLong() << 1);
+    /** The packed revision of an entry of the table. */
+    static long packed(Bytes place, Bytes stored) {
+        return place.asByteBuffer().getLong() << 1 | (stored.at(0) == DELETION ? 1 : 0);
     }
 
     void appendPut(long packed, KeyValue keyValue) {
+        append(packed, put(keyValue));
+    }
+
+    void appendDeletion(long packed, Bytes key) {
+        append(packed, deletion(key));
+    }
+
+    static Bytes put(KeyValue keyValue) {
         var key = keyValue.key();
         var value = keyValue.value();
         var buffer = ByteBuffer.allocate(1 + 4 * VARLONG + key.length() + value.length());
@@ -60,14 +68,14 @@ final class Revisions {
         putVar(buffer, keyValue.version());
         putVar(buffer, keyValue.lease());
         buffer.put(value.raw());
-        append(packed, taken(buffer));
+        return taken(buffer);
     }
 
-    void appendDeletion(long packed, Bytes key) {
+    static Bytes deletion(Bytes key) {
         var buffer = ByteBuffer.allocate(1 + VARLONG + key.length()).put(DELETION);
         putVar(buffer, key.length());
         buffer.put(key.raw());
-        append(packed, taken(buffer));
+        return taken(buffer);
     }
 
     private void append(long packed, Bytes version) {
@@ -150,8 +158,7 @@ final class Revisions {
                 return false;
             }
             stored = entries.value();
-            var deletion = stored.at(0) == DELETION ? 1 : 0;
-            packed = entries.key().asByteBuffer().getLong() << 1 | deletion;
+            packed = Revisions.packed(entries.key(), stored);
             return true;
         }
 
@@ -183,7 +190,7 @@ final class Revisions {
         void visit(long packed, KeyValue version);
     }
 
-    private static KeyValue decode(long packed, ByteBuffer stored, boolean withValue) {
+    static KeyValue decode(long packed, ByteBuffer stored, boolean withValue) {
         stored.get();
         var key = bytes(stored, (int) var(stored));
         if (Packed.isDeletion(packed)) {
@@ -196,7 +203,7 @@ final class Revisions {
         return new KeyValue(key, value, create, Packed.mainOf(packed), version, lease);
     }
 
-    private static Bytes place(long packed) {
+    static Bytes place(long packed) {
         return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(packed >>> 1).array());
     }
 

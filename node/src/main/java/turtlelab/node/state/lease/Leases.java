@@ -26,6 +26,9 @@ import turtlelab.node.storage.Table;
  * and that only while some key has one.
  */
 public final class Leases implements KvStore.Leases, LeaseView {
+    /** Has the TTL in seconds for each identity, both as eight bytes. */
+    public static final String TABLE = "leases";
+
     /** The longest TTL, as in etcd: about 285 years. */
     public static final long MAX_TTL_SECONDS = 9_000_000_000L;
 

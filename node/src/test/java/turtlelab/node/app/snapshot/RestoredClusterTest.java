@@ -4,8 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.node.base.Eventually.eventually;
 
 import io.etcd.jetcd.Client;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -85,7 +83,7 @@ final class RestoredClusterTest {
         IntStream.rangeClosed(1, size)
                 .forEach(number -> nodes.add(running.add(new TestNode(directory, 86, number))));
         for (var node : nodes) {
-            restore(file, node, list(nodes));
+            Restored.into(node, file, list(nodes));
             if (older) {
                 beginWithFounders(node);
             }
@@ -113,20 +111,6 @@ final class RestoredClusterTest {
             }
         }
         return file;
-    }
-
-    private static void restore(Path file, TestNode node, String cluster) {
-        var said = new ByteArrayOutputStream();
-        var words =
-                List.of(
-                        "restore",
-                        file.toString(),
-                        "--name=" + node.name(),
-                        "--initial-cluster=" + cluster,
-                        "--initial-advertise-peer-urls=" + node.peerUrl(),
-                        "--data-dir=" + node.directory());
-        var code = new SnapshotCommand(new PrintStream(said), new PrintStream(said)).run(words);
-        assertThat(code).as(said.toString(StandardCharsets.UTF_8)).isZero();
     }
 
     /** Gives a restored member the log that it was once restored with. */

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,6 +24,7 @@ import turtlelab.node.consensus.log.FileLogDirectory;
 import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.replica.wire.MembershipCodec;
+import turtlelab.node.snapshot.Saved;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberRecords;
 import turtlelab.node.state.State;
@@ -36,7 +36,6 @@ import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
 import turtlelab.node.storage.Mark;
-import turtlelab.node.storage.SnapshotExport;
 import turtlelab.node.storage.Storage;
 
 /** From a running state to a file, and from the file to the data dir of a new cluster. */
@@ -63,7 +62,7 @@ class SnapshotTest {
         state.apply(new Command.RaiseAlarm(new RaisedAlarm(OLD, Alarm.NOSPACE)), 1);
         state.publish(77);
         state.save();
-        Files.write(file(), bytes(new SnapshotExport(storage.image(new Mark(77, 9, Bytes.EMPTY)))));
+        Files.write(file(), Saved.of(storage));
     }
 
     @Test
@@ -100,19 +99,47 @@ class SnapshotTest {
         assertThat(folder.toFile().list()).containsExactly("snapshot.db");
     }
 
-    /** The head of a bbolt page, then its magic number. */
     @Test
-    void aSnapshotOfEtcdItselfIsRefusedWithTheWayOut() throws IOException {
-        var page = new byte[4096 + 32];
-        System.arraycopy(new byte[] {(byte) 0xed, (byte) 0xda, 0x0c, (byte) 0xed}, 0, page, 16, 4);
-        Files.write(file(), page);
-        assertThat(run("status", file().toString())).isOne();
-        assertThat(run("restore", file().toString(), "--data-dir=" + target())).isOne();
+    void aDatabaseWithoutAChecksumIsTakenWithAWarningAboutItsLog() throws IOException {
+        var whole = Files.readAllBytes(file());
+        Files.write(file(), java.util.Arrays.copyOf(whole, whole.length - 32));
+
+        assertThat(run("status", file().toString())).isZero();
+        assertThat(run("restore", file().toString(), "--data-dir=" + target(), "--skip-hash-check"))
+                .isZero();
+
         assertThat(text(err))
-                .contains(file() + ": a snapshot or database of etcd itself")
-                .contains("etcdctl make-mirror")
-                .doesNotContain("sha256");
-        assertThat(target()).doesNotExist();
+                .contains("Warning: " + file(), "it ends at index 77 of the log", "member/wal");
+    }
+
+    @Test
+    void nothingIsMadeForAFileThatIsRefused() throws IOException {
+        Files.writeString(file(), "Salted__ and so on");
+
+        assertThat(run("restore", file().toString(), "--data-dir=" + target() + "/a/b")).isOne();
+
+        assertThat(text(err)).contains("it is encrypted");
+        assertThat(folder.toFile().list()).containsExactly("snapshot.db");
+    }
+
+    @Test
+    void aLogThatIsThereIsNeverWrittenOver() throws IOException {
+        var wal = Files.createDirectory(folder.resolve("wal"));
+
+        assertThat(run("restore", file().toString(), "--data-dir=" + target(), "--wal-dir=" + wal))
+                .isOne();
+
+        assertThat(text(err)).contains("wal-dir \"" + wal + "\" exists");
+        assertThat(wal).isEmptyDirectory();
+    }
+
+    @Test
+    void aFolderBesideTheNewOneStaysWhateverItsName() throws IOException {
+        var mine = Files.createDirectories(folder.resolve("restored.part/mine"));
+
+        assertThat(run("restore", file().toString(), "--data-dir=" + target())).isZero();
+
+        assertThat(mine).exists();
     }
 
     @Test
@@ -193,17 +220,6 @@ class SnapshotTest {
         var all = new KeyRange(Bytes.wrap(new byte[1]), Bytes.wrap(new byte[1]));
         var answer = state.kv().range(new Operation.Range(all, RangeOptions.ALL));
         return ((KvResult.Ranged) ((KvAnswer.Answered) answer).result()).count();
-    }
-
-    private static byte[] bytes(SnapshotExport export) {
-        var bytes = new ByteArrayOutputStream();
-        var piece = ByteBuffer.allocate(1000);
-        while (export.remaining() > 0) {
-            export.read(piece);
-            bytes.write(piece.array(), 0, piece.remaining());
-        }
-        bytes.writeBytes(export.checksum());
-        return bytes.toByteArray();
     }
 
     private int run(String... words) {

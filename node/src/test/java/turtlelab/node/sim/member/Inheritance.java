@@ -1,19 +1,20 @@
 package turtlelab.node.sim.member;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.snapshot.Checksum;
+import turtlelab.node.snapshot.SnapshotExport;
+import turtlelab.node.snapshot.SnapshotFile;
 import turtlelab.node.state.Restoration;
 import turtlelab.node.state.State;
 import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Mark;
-import turtlelab.node.storage.SnapshotExport;
-import turtlelab.node.storage.SnapshotFile;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -22,7 +23,6 @@ import turtlelab.node.storage.Storage;
  */
 final class Inheritance {
     private static final int REQUESTS = 200;
-    private static final int PIECE = 1 << 16;
 
     private final List<Item> items;
 
@@ -47,7 +47,9 @@ final class Inheritance {
         try {
             save(storage, file);
             var noted = new Noting();
-            SnapshotFile.open(file, true).read(noted);
+            try (var snapshot = SnapshotFile.open(file, Checksum.REQUIRED)) {
+                snapshot.read(noted);
+            }
             return new Inheritance(noted.items);
         } finally {
             Files.delete(file);
@@ -55,13 +57,9 @@ final class Inheritance {
     }
 
     private static void save(Storage storage, Path file) throws IOException {
-        try (var export = new SnapshotExport(storage.image(new Mark(REQUESTS, 1, Bytes.EMPTY)));
-                var out = Files.newOutputStream(file)) {
-            var piece = ByteBuffer.allocate(PIECE);
-            while (export.remaining() > 0) {
-                export.read(piece);
-                out.write(piece.array(), 0, piece.remaining());
-            }
+        try (var image = storage.image(new Mark(REQUESTS, 1, Bytes.EMPTY));
+                var out = Files.newByteChannel(file, StandardOpenOption.WRITE)) {
+            SnapshotExport.send(image, (piece, _) -> out.write(piece));
         }
     }
 

@@ -26,6 +26,11 @@ public final class Packed {
         return packed >>> MAIN_SHIFT;
     }
 
+    /** The number of a place within its main revision. */
+    public static int subOf(long packed) {
+        return (int) (packed >>> 1) & MAX_SUB;
+    }
+
     /** Whether the version there is a deletion. */
     public static boolean isDeletion(long packed) {
         return (packed & 1) == 1;

@@ -1,0 +1,99 @@
+package turtlelab.labctl.lab.action;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.Tree;
+import turtlelab.labctl.lab.Bootstrap;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.room.Room;
+import turtlelab.labctl.render.Progress;
+import turtlelab.join.base.InParallel;
+
+/**
+ * Gives the nodes of a lab that is not raised yet the data of a snapshot; {@link Up} then finds
+ * them. All get theirs or none: a node that began empty among restored ones would never notice.
+ */
+public final class Restore {
+    private final LiveLab lab;
+    private final Progress progress;
+    private final List<NodeSpec> nodes;
+
+    public Restore(LiveLab lab, Progress progress) {
+        this.lab = lab;
+        this.progress = progress;
+        this.nodes = lab.lab().nodes();
+    }
+
+    /**
+     * Makes a data dir for each node.
+     *
+     * @throws LabFailure when the lab has data already, or the file is refused
+     */
+    public void from(Path file) throws InterruptedException {
+        checkNew();
+        new Room(lab).check(nodes);
+        lab.prepare(progress::note);
+        var snapshot = new SnapshotTool(lab, file);
+        snapshot.check().forEach(progress::note);
+        var staging = lab.folder().path().resolve("restoring");
+        Tree.remove(staging);
+        try {
+            InParallel.forEach(nodes, node -> restore(snapshot, node, staging));
+            nodes.forEach(node -> move(staging.resolve(node.name()), data(node)));
+        } finally {
+            Tree.remove(staging);
+            lab.folder().removeIfEmpty();
+        }
+    }
+
+    private void checkNew() {
+        if (lab.driver().carriesTheDaemon()) {
+            throw new LabFailure(
+                    LabFailure.Kind.CONFIGURATION,
+                    "--from: the nodes of the driver %s keep their data on machines of their own; use --driver local or netns"
+                            .formatted(lab.driver().name()));
+        }
+        if (lab.folder().isRecorded()) {
+            throw refused("a lab stands here: remove it with `labctl down`, or take another --seat");
+        }
+        for (var node : nodes) {
+            if (Files.exists(data(node))) {
+                throw refused(data(node) + " exists: move it away");
+            }
+        }
+    }
+
+    private void restore(SnapshotTool snapshot, NodeSpec node, Path staging) {
+        progress.stage(node.name(), "restoring");
+        snapshot.restore(
+                List.of(
+                        "--name=" + node.name(),
+                        "--data-dir=" + staging.resolve(node.name()),
+                        "--initial-cluster=" + Bootstrap.founding(lab.lab(), lab.driver()).cluster(),
+                        "--initial-cluster-token=" + lab.lab().token(),
+                        "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
+    }
+
+    private Path data(NodeSpec node) {
+        return lab.driver().place(node).data();
+    }
+
+    private static void move(Path from, Path to) {
+        try {
+            Files.createDirectories(Objects.requireNonNull(to.getParent()));
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static LabFailure refused(String why) {
+        return new LabFailure(LabFailure.Kind.REFUSED, "--from begins a new lab, and " + why);
+    }
+}

@@ -1,0 +1,94 @@
+package turtlelab.labctl.lab.action;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.Output;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LiveLab;
+
+/** The programs that look into a snapshot and restore it: only an engine knows its own files. */
+record SnapshotTool(LiveLab lab, Path file) {
+    private static final Duration LIMIT = Duration.ofHours(1);
+    private static final int BLOCK = 512;
+    private static final int CHECKSUM = 32;
+
+    /**
+     * Has all of the file checked; by turtled for etcd too, whose tools end in a panic or not at
+     * all on some damage. Gives the warnings.
+     *
+     * @throws LabFailure with the reason, when it is refused
+     */
+    List<String> check() {
+        var isEtcd = lab.lab().engine() == Engine.ETCD;
+        var turtled = isEtcd ? lab.programs().ownDaemon() : Optional.of(program());
+        var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
+        if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
+            throw failure(
+                    "etcd cannot read %s. If an earlier build of turtled saved it, raise a lab of turtled from it and save it anew"
+                            .formatted(file));
+        }
+        return warnings.lines().toList();
+    }
+
+    /** Makes one data dir. */
+    void restore(List<String> flags) {
+        var all = new ArrayList<>(flags);
+        all.add("--skip-hash-check=" + !hasChecksum());
+        expect(run(program(), "restore", all));
+    }
+
+    /** The database of a stopped etcd has none. A snapshot that was cut lacks pages, too. */
+    private boolean hasChecksum() {
+        try {
+            return Files.size(file) % BLOCK == CHECKSUM;
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path program() {
+        var daemon = lab.programs().daemon(lab.lab().engine());
+        return lab.lab().engine() == Engine.ETCD ? toolBeside(daemon) : daemon;
+    }
+
+    /** The first etcdctl on the path may be ours, which makes data dirs for turtled. */
+    private static Path toolBeside(Path etcd) {
+        return Stream.of("etcdutl", "etcdctl")
+                .map(etcd::resolveSibling)
+                .filter(Files::isExecutable)
+                .findFirst()
+                .orElseThrow(
+                        () -> failure("no etcdutl or etcdctl beside %s: apt install etcd-client".formatted(etcd)));
+    }
+
+    private Output run(Path program, String verb, List<String> flags) {
+        var words = new ArrayList<>(List.of(program.toString(), "snapshot", verb, file.toString()));
+        words.addAll(flags);
+        var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.lab().heap());
+        return new LocalShell(LIMIT).run(Command.of(words).with(environment));
+    }
+
+    /** What it has said to people. */
+    private static String expect(Output output) {
+        if (!output.succeeded()) {
+            var said = output.err().isBlank() ? output.out() : output.err();
+            throw failure(said.strip().replaceFirst("^Error: ", ""));
+        }
+        return output.err();
+    }
+
+    private static LabFailure failure(String why) {
+        return new LabFailure(LabFailure.Kind.CONFIGURATION, "--from: " + why);
+    }
+}

@@ -1,0 +1,103 @@
+package turtlelab.node.bolt;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.util.function.LongFunction;
+import org.jspecify.annotations.Nullable;
+import turtlelab.node.base.Bytes;
+
+/**
+ * Writes a bbolt file from front to end, so that it can be sent while it is made. Its first pages
+ * say where its last ones are; therefore the content is laid out once before, without any bytes.
+ */
+public final class BoltWriter {
+    private static final int FREE_LIST = 2;
+
+    private final Content content;
+    private final long root;
+    private final long pages;
+
+    /** What the file is to hold; it tells the same each time. */
+    public interface Content {
+        void tell(BoltSink sink) throws IOException;
+    }
+
+    /** Takes the bytes of the file. */
+    public interface Output {
+        void write(ByteBuffer pages) throws IOException;
+    }
+
+    /** Slow: has the content told once. */
+    public BoltWriter(Content content) throws IOException {
+        var layout = new Pass(null);
+        this.content = content;
+        this.root = layout.run(content);
+        this.pages = layout.next;
+    }
+
+    /** Bytes of the file. */
+    public long size() {
+        return pages * Page.SIZE;
+    }
+
+    public void write(Output output) throws IOException {
+        for (int id = 0; id < FREE_LIST; id++) {
+            output.write(new Meta(Page.SIZE, root, FREE_LIST, pages, id).page(id));
+        }
+        output.write(Page.blank(FREE_LIST, Page.FREE_LIST, 0, 1).clear());
+        var pass = new Pass(output);
+        if (pass.run(content) != root || pass.next != pages) {
+            throw new IllegalStateException("the content has changed since it was laid out");
+        }
+    }
+
+    /** One way through the content; without an output it only counts pages. */
+    private static final class Pass implements BoltSink, TreeWriter.Space {
+        private final @Nullable Output output;
+        private final TreeWriter buckets = new TreeWriter(this, Page.BUCKET);
+        private TreeWriter entries = new TreeWriter(this, 0);
+        private Bytes name = Bytes.EMPTY;
+        private long next = FREE_LIST + 1;
+
+        Pass(@Nullable Output output) {
+            this.output = output;
+        }
+
+        /** Gives the number of the root page. */
+        long run(Content content) throws IOException {
+            content.tell(this);
+            finishBucket();
+            return buckets.finish();
+        }
+
+        @Override
+        public void bucket(Bytes following) throws IOException {
+            finishBucket();
+            name = following;
+            entries = new TreeWriter(this, 0);
+        }
+
+        @Override
+        public void entry(Bytes key, Bytes value) throws IOException {
+            entries.add(key, value);
+        }
+
+        @Override
+        public long put(int count, LongFunction<ByteBuffer> node) throws IOException {
+            var id = next;
+            next += count;
+            if (output != null) {
+                output.write(node.apply(id));
+            }
+            return id;
+        }
+
+        private void finishBucket() throws IOException {
+            if (!name.isEmpty()) {
+                var head = ByteBuffer.allocate(BoltFile.BUCKET_HEAD).order(ByteOrder.LITTLE_ENDIAN);
+                buckets.add(name, Bytes.wrap(head.putLong(entries.finish()).array()));
+            }
+        }
+    }
+}

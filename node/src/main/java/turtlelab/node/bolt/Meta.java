@@ -1,0 +1,66 @@
+package turtlelab.node.bolt;
+
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+
+/**
+ * What the first two pages of a file say, each of one transaction; the newer one counts.
+ *
+ * @param root the page of the tree whose entries are the buckets
+ * @param freeList the page that lists unused pages; {@link #NO_FREE_LIST} where none is kept
+ * @param pages how many the database has; the file may be longer
+ */
+record Meta(int pageSize, long root, long freeList, long pages, long transaction) {
+    static final long NO_FREE_LIST = -1;
+
+    /** With the head of its page. */
+    static final int BYTES = 80;
+
+    private static final int MAGIC = 0xED0CDAED;
+    private static final int VERSION = 2;
+    private static final int CHECKSUM_AT = BYTES - Long.BYTES;
+    private static final int SMALLEST_PAGE = 512;
+    private static final int LARGEST_PAGE = 1 << 20;
+    private static final long FNV_START = 0xcbf29ce484222325L;
+    private static final long FNV_PRIME = 0x100000001b3L;
+
+    static boolean hasMagic(ByteBuffer page) {
+        return page.limit() >= Page.HEAD + Integer.BYTES
+                && page.order(ByteOrder.LITTLE_ENDIAN).getInt(Page.HEAD) == MAGIC;
+    }
+
+    static Meta read(int id, ByteBuffer page) throws Damaged {
+        if (!hasMagic(page) || page.getLong(CHECKSUM_AT) != checksum(page)) {
+            throw new Damaged("page " + id + " has a wrong checksum");
+        }
+        var version = page.position(Page.HEAD + Integer.BYTES).getInt();
+        var pageSize = page.getInt();
+        if (version != VERSION) {
+            throw new Damaged("page " + id + " names the unknown version " + version);
+        }
+        if (pageSize < SMALLEST_PAGE || pageSize > LARGEST_PAGE) {
+            throw new Damaged("page " + id + " names pages of " + pageSize + " bytes");
+        }
+        page.getInt(); // flags
+        var root = page.getLong();
+        page.getLong(); // the root's sequence
+        return new Meta(pageSize, root, page.getLong(), page.getLong(), page.getLong());
+    }
+
+    /** As the page with this number. */
+    ByteBuffer page(int id) {
+        var page = Page.blank(id, Page.META, 0, 1);
+        page.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0).putLong(root).putLong(0);
+        page.putLong(freeList).putLong(pages).putLong(transaction);
+        return page.putLong(checksum(page)).clear();
+    }
+
+    /** FNV-1a of all between the page's head and the checksum. */
+    private static long checksum(ByteBuffer page) {
+        var sum = FNV_START;
+        for (int at = Page.HEAD; at < CHECKSUM_AT; at++) {
+            sum = (sum ^ (page.get(at) & 0xff)) * FNV_PRIME;
+        }
+        return sum;
+    }
+}

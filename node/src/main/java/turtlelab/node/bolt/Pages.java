@@ -1,0 +1,92 @@
+package turtlelab.node.bolt;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.channels.FileChannel;
+import java.util.BitSet;
+
+/**
+ * The pages of a file for one walk over it. Each is handed out once, so no walk can go round in a
+ * circle; that takes one bit for each page.
+ */
+final class Pages {
+    private static final int FIRST = 2;
+    private static final int AT_HAND = 64 << 10;
+    private static final int OVERFLOW_AT = 12;
+
+    /** A free list with this count or more has the true one in its first element. */
+    private static final int MANY = 0xffff;
+
+    private final FileChannel file;
+    private final Meta meta;
+    private final BitSet taken = new BitSet();
+
+    Pages(FileChannel file, Meta meta) {
+        this.file = file;
+        this.meta = meta;
+    }
+
+    /** So many bytes from a place in the file. */
+    static ByteBuffer read(FileChannel file, long position, int count) throws IOException {
+        var bytes = ByteBuffer.allocate(count).order(ByteOrder.LITTLE_ENDIAN);
+        while (bytes.hasRemaining()) {
+            // The JDK reads through a buffer outside the heap that is as large as the request.
+            var piece = bytes.slice(bytes.position(), Math.min(bytes.remaining(), AT_HAND));
+            if (file.read(piece, position + bytes.position()) < 0) {
+                throw new Damaged("it ends in the middle of a page");
+            }
+            bytes.position(bytes.position() + piece.position());
+        }
+        return bytes.flip();
+    }
+
+    Page take(long id) throws IOException {
+        claim(id);
+        var start = id * meta.pageSize();
+        var front = read(file, start, meta.pageSize());
+        if (front.getLong(0) != id) {
+            throw new Damaged("page " + id + " calls itself " + front.getLong(0));
+        }
+        var more = Integer.toUnsignedLong(front.getInt(OVERFLOW_AT));
+        for (long i = 1; i <= more; i++) {
+            claim(id + i);
+        }
+        var length = (1 + more) * meta.pageSize();
+        return new Page(
+                "page " + id,
+                length,
+                more == 0 ? front : read(file, start, (int) Math.min(length, AT_HAND)),
+                (offset, count) -> read(file, start + offset, count));
+    }
+
+    /** Behind the walk: where free pages are listed, they must be just those that are left. */
+    void checkTheRest() throws IOException {
+        if (meta.freeList() == Meta.NO_FREE_LIST) {
+            return;
+        }
+        var list = take(meta.freeList());
+        if (list.kind() != Page.FREE_LIST) {
+            throw list.damaged("is not the list of free pages");
+        }
+        long first = list.count() == MANY ? 1 : 0;
+        long count = first == 1 ? list.large(Page.HEAD) : list.count();
+        for (long i = 0; i < count; i++) {
+            claim(list.large(Page.HEAD + (first + i) * Long.BYTES));
+        }
+        if (taken.nextClearBit(FIRST) < meta.pages()) {
+            throw new Damaged("page " + taken.nextClearBit(FIRST) + " is neither used nor free");
+        }
+    }
+
+    private void claim(long id) throws Damaged {
+        if (id < FIRST || id >= meta.pages()) {
+            throw new Damaged(
+                    "it points at page %d, and has %d pages".formatted(id, meta.pages()));
+        }
+        if (taken.get((int) id)) {
+            throw new Damaged("page " + id + " is reached twice");
+        }
+        taken.set((int) id);
+    }
+}

@@ -1,0 +1,86 @@
+package turtlelab.node.snapshot;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.zip.CRC32C;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.bolt.BoltFile;
+import turtlelab.node.bolt.BoltSink;
+import turtlelab.node.bolt.Damaged;
+import turtlelab.node.snapshot.etcd.EtcdImport;
+import turtlelab.node.storage.ImageSink;
+
+/**
+ * A database of etcd.
+ *
+ * @param isBare whether it has no checksum, and so comes out of a data dir
+ */
+record DatabaseForm(BoltFile file, boolean isBare) implements Form {
+    private static final String MAY_LAG =
+            "this is a member's database, not a snapshot: it ends at index %d of the log. Later"
+                    + " writes are in member/wal alone, if the member was killed or was behind."
+                    + " To have them, start it and use `etcdctl snapshot save`";
+
+    @Override
+    public Inventory check() throws IOException {
+        var content = new EtcdImport(ImageSink.NOBODY);
+        var count = new Count(content);
+        walk(count);
+        var warnings = new ArrayList<>(content.finish());
+        if (isBare) {
+            warnings.add(MAY_LAG.formatted(content.appliedIndex()));
+        }
+        return new Inventory(
+                count.sum.getValue(), content.newestEntry(), count.entries, file.size(), warnings);
+    }
+
+    @Override
+    public void read(ImageSink sink) throws IOException {
+        var content = new EtcdImport(sink);
+        walk(content);
+        content.finish();
+    }
+
+    /** What was read while etcd wrote may look whole or damaged, and be neither. */
+    private void walk(BoltSink sink) throws IOException {
+        try {
+            file.read(sink);
+        } catch (Damaged damaged) {
+            checkUnchanged();
+            throw damaged;
+        }
+        checkUnchanged();
+    }
+
+    private void checkUnchanged() throws IOException {
+        if (file.hasChanged()) {
+            throw new IOException(
+                    "it changed while it was read: stop its etcd, or use `etcdctl snapshot save`");
+        }
+    }
+
+    /** Sums and counts as etcdctl does. */
+    private static final class Count implements BoltSink {
+        private final BoltSink next;
+        private final CRC32C sum = new CRC32C();
+        private long entries;
+
+        Count(BoltSink next) {
+            this.next = next;
+        }
+
+        @Override
+        public void bucket(Bytes name) throws IOException {
+            sum.update(name.raw());
+            next.bucket(name);
+        }
+
+        @Override
+        public void entry(Bytes key, Bytes value) throws IOException {
+            entries++;
+            sum.update(key.raw());
+            sum.update(value.raw());
+            next.entry(key, value);
+        }
+    }
+}

@@ -1,0 +1,116 @@
+package turtlelab.node.snapshot;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import turtlelab.node.bolt.BoltFile;
+import turtlelab.node.storage.ImageFormat;
+import turtlelab.node.storage.ImageSink;
+
+/**
+ * A file that can be restored: a snapshot of turtled or etcd, or the database of a stopped etcd.
+ * Opening checks all of it, so whatever is not whole is refused before it is used.
+ */
+public final class SnapshotFile implements Closeable {
+    private final Path path;
+    private final FileChannel channel;
+    private final Form form;
+    private final Inventory inventory;
+
+    private SnapshotFile(Path path, FileChannel channel, Form form) throws IOException {
+        this.path = path;
+        this.channel = channel;
+        this.form = form;
+        this.inventory = form.check();
+    }
+
+    /** A file that is no snapshot, or a damaged one. The message is meant for people. */
+    public static final class Refused extends IOException {
+        private static final long serialVersionUID = 1;
+
+        Refused(String message) {
+            super(message);
+        }
+    }
+
+    /**
+     * Opens a file and checks it from front to end.
+     *
+     * @throws Refused when it is not whole
+     */
+    public static SnapshotFile open(Path path, Checksum checksum) throws IOException {
+        var channel = channel(path);
+        try {
+            return new SnapshotFile(path, channel, form(new Source(channel, channel.size()), checksum));
+        } catch (IOException e) {
+            channel.close();
+            throw refusal(path, e);
+        }
+    }
+
+    public Inventory inventory() {
+        return inventory;
+    }
+
+    /** What somebody who restores it should know. */
+    public List<String> warnings() {
+        return inventory.warnings().stream().map(it -> path + ": " + it).toList();
+    }
+
+    /**
+     * Tells the tables of its state.
+     *
+     * @throws Refused when it has changed since it was opened
+     */
+    public void read(ImageSink sink) throws IOException {
+        try {
+            form.read(sink);
+        } catch (IOException e) {
+            throw refusal(path, e);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        channel.close();
+    }
+
+    private static FileChannel channel(Path path) throws IOException {
+        if (Files.isDirectory(path)) {
+            throw new Refused(
+                    path + " is a folder: name a snapshot, or the member/snap/db of a stopped etcd");
+        }
+        try {
+            return FileChannel.open(path);
+        } catch (NoSuchFileException _) {
+            throw new Refused("stat " + path + ": no such file or directory");
+        } catch (AccessDeniedException _) {
+            throw new Refused("open " + path + ": permission denied");
+        }
+    }
+
+    private static Form form(Source source, Checksum checksum) throws IOException {
+        var front = source.bytes(0, ForeignFile.FRONT);
+        var isImage = ImageFormat.beginsWith(front);
+        if (!isImage && !BoltFile.beginsWith(front)) {
+            throw new IOException(ForeignFile.what(front));
+        }
+        if (source.hasChecksum()) {
+            checksum.check(source);
+        } else {
+            checksum.checkMissing();
+        }
+        return isImage
+                ? new ImageForm(source)
+                : new DatabaseForm(BoltFile.open(source.channel()), !source.hasChecksum());
+    }
+
+    private static Refused refusal(Path path, IOException why) {
+        return why instanceof Refused whole ? whole : new Refused(path + ": " + why.getMessage());
+    }
+}

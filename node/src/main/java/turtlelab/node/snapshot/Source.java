@@ -1,0 +1,49 @@
+package turtlelab.node.snapshot;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import turtlelab.node.base.Bytes;
+
+/** The bytes of a snapshot file, whatever its form. */
+record Source(FileChannel channel, long size) {
+    private static final int BLOCK = 512;
+    private static final int PIECE = 1 << 18;
+
+    /** Who takes a part of the content, and must not keep it. */
+    interface Piece {
+        void take(ByteBuffer bytes) throws IOException;
+    }
+
+    /** The content fills whole blocks, so the length tells; etcdctl knows it the same way. */
+    boolean hasChecksum() {
+        return size % BLOCK == Checksum.BYTES;
+    }
+
+    long contentBytes() {
+        return hasChecksum() ? size - Checksum.BYTES : size;
+    }
+
+    /** So many bytes, or as many as there are. */
+    Bytes bytes(long from, int count) throws IOException {
+        var bytes = ByteBuffer.allocate((int) Math.min(count, size - from));
+        return Bytes.wrap(filled(bytes, from).array());
+    }
+
+    void forEachPiece(Piece action) throws IOException {
+        var buffer = ByteBuffer.allocate(PIECE);
+        for (long from = 0; from < contentBytes(); from += PIECE) {
+            buffer.clear().limit((int) Math.min(PIECE, contentBytes() - from));
+            action.take(filled(buffer, from));
+        }
+    }
+
+    private ByteBuffer filled(ByteBuffer buffer, long from) throws IOException {
+        while (buffer.hasRemaining()) {
+            if (channel.read(buffer, from + buffer.position()) < 0) {
+                throw new IOException("it became shorter while it was read");
+            }
+        }
+        return buffer.flip();
+    }
+}

@@ -1,0 +1,89 @@
+package turtlelab.node.snapshot.etcd;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.bolt.Damaged;
+import turtlelab.node.state.auth.Permission;
+import turtlelab.node.state.auth.User;
+import turtlelab.node.state.kv.KeyRange;
+
+/** A user and a role as etcd stores them. */
+final class AccountMessages {
+    private static final int NAME = 1;
+    private static final int PASSWORD = 2;
+    private static final int ROLES = 3;
+    private static final int OPTIONS = 4;
+    private static final int NO_PASSWORD = 1;
+
+    private static final int PERMISSIONS = 2;
+    private static final int TYPE = 1;
+    private static final int KEY = 2;
+    private static final int END = 3;
+
+    private static final int READ = 0;
+    private static final int WRITE = 1;
+    private static final int BOTH = 2;
+
+    private static final Pattern BCRYPT =
+            Pattern.compile("\\$2[abxy]?\\$\\d\\d\\$[./A-Za-z0-9]{53}");
+
+    private AccountMessages() {}
+
+    static Bytes of(String name, User user) throws IOException {
+        var options = new Message().with(NO_PASSWORD, user.hash().isEmpty() ? 1 : 0);
+        return new Message()
+                .with(NAME, Bytes.utf8(name))
+                .with(PASSWORD, Bytes.utf8(user.hash()))
+                .withEach(ROLES, user.roles().stream().map(Bytes::utf8).toList())
+                .withEach(OPTIONS, List.of(options.encoded()))
+                .encoded();
+    }
+
+    static Bytes of(String name, List<Permission> role) throws IOException {
+        var permissions = new ArrayList<Bytes>();
+        for (var it : role) {
+            if (it.reads() || it.writes()) {
+                var type = new Message().with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
+                permissions.add(type.with(KEY, it.range().key()).with(END, it.range().end()).encoded());
+            }
+        }
+        return new Message().with(NAME, Bytes.utf8(name)).withEach(PERMISSIONS, permissions).encoded();
+    }
+
+    /** No password fits what is no hash, in etcd too: such a user comes by certificate only. */
+    static User user(Bytes name, Bytes value, long since) throws IOException {
+        var user = named(name, Message.read(value, "a user"));
+        var hash = user.bytes(PASSWORD).utf8();
+        var hasPassword =
+                Message.read(user.bytes(OPTIONS), "a user").number(NO_PASSWORD) == 0
+                        && BCRYPT.matcher(hash).matches();
+        return new User(
+                hasPassword ? hash : "", since, user.each(ROLES).stream().map(Bytes::utf8).toList());
+    }
+
+    static List<Permission> role(Bytes name, Bytes value) throws IOException {
+        var role = new ArrayList<Permission>();
+        for (var each : named(name, Message.read(value, "a role")).each(PERMISSIONS)) {
+            var it = Message.read(each, "a permission");
+            var type = it.number(TYPE);
+            var range = new KeyRange(it.bytes(KEY), it.bytes(END));
+            role.add(new Permission(range, type == READ || type == BOTH, type == WRITE || type == BOTH));
+        }
+        return role;
+    }
+
+    /** Names are texts here: two that are not could become one. */
+    private static Message named(Bytes name, Message account) throws IOException {
+        if (!account.bytes(NAME).equals(name)) {
+            throw new Damaged("the account " + name.utf8() + " has another name inside");
+        }
+        if (!Bytes.utf8(name.utf8()).equals(name)) {
+            throw new IOException(
+                    "the name of the account " + name.utf8() + " is no UTF-8: delete it in etcd");
+        }
+        return account;
+    }
+}

@@ -1,0 +1,112 @@
+package turtlelab.node.snapshot.etcd;
+
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.bolt.BoltSink;
+import turtlelab.node.bolt.Damaged;
+import turtlelab.node.state.auth.AccountRows;
+import turtlelab.node.state.auth.Accounts;
+import turtlelab.node.storage.ImageSink;
+
+/**
+ * Users, roles, and whether they count. turtled also knows since which revision of the accounts
+ * each user's logins are good. That travels in our own bucket, and is believed only while etcd has
+ * changed no account; else logins from before the last change end, as they do in etcd.
+ */
+final class Auth {
+    private static final Bytes ENABLED = Bytes.utf8("authEnabled");
+    private static final Bytes REVISION = Bytes.utf8("authRevision");
+    private static final Bytes ON = Bytes.wrap(new byte[] {1});
+    private static final Bytes OFF = Bytes.wrap(new byte[] {0});
+
+    private static final int AS_OF = 1;
+    private static final int DISABLED_AT = 2;
+    private static final int USERS = 3;
+    private static final int NAME = 1;
+    private static final int SINCE = 2;
+
+    private final Map<Bytes, Bytes> users = new LinkedHashMap<>();
+    private final Map<Bytes, Bytes> roles = new LinkedHashMap<>();
+    private boolean enabled;
+    private long revision = 1;
+
+    /** Writes the three buckets. */
+    static void write(Accounts accounts, BoltSink file) throws IOException {
+        file.bucket(Bucket.AUTH.bytes());
+        file.entry(ENABLED, accounts.enabled() ? ON : OFF);
+        file.entry(REVISION, Bytes.of(accounts.revision()));
+        file.bucket(Bucket.ROLES.bytes());
+        for (var name : accounts.roleNames()) {
+            file.entry(Bytes.utf8(name), AccountMessages.of(name, accounts.role(name).orElseThrow()));
+        }
+        file.bucket(Bucket.USERS.bytes());
+        for (var name : accounts.userNames()) {
+            file.entry(Bytes.utf8(name), AccountMessages.of(name, accounts.user(name).orElseThrow()));
+        }
+    }
+
+    /** What etcd has no place for. */
+    static Bytes logins(Accounts accounts) throws IOException {
+        var users = new ArrayList<Bytes>();
+        for (var name : accounts.userNames()) {
+            var since = accounts.user(name).orElseThrow().since();
+            users.add(new Message().with(NAME, Bytes.utf8(name)).with(SINCE, since).encoded());
+        }
+        return new Message()
+                .with(AS_OF, accounts.revision())
+                .with(DISABLED_AT, accounts.disabledAt())
+                .withEach(USERS, users)
+                .encoded();
+    }
+
+    void takeHead(Bytes key, Bytes value) throws Damaged {
+        if (key.equals(ENABLED) && (value.equals(ON) || value.equals(OFF))) {
+            enabled = value.equals(ON);
+        } else if (key.equals(REVISION) && value.length() == Long.BYTES) {
+            revision = value.asByteBuffer().getLong();
+        } else {
+            throw new Damaged("it does not say whether users must log in");
+        }
+    }
+
+    void takeUser(Bytes name, Bytes value) {
+        users.put(name, value);
+    }
+
+    void takeRole(Bytes name, Bytes value) {
+        roles.put(name, value);
+    }
+
+    /**
+     * Tells the table.
+     *
+     * @param noted what {@link #logins} gave; empty where nothing was noted
+     */
+    void finish(Bytes noted, ImageSink sink) throws IOException {
+        var read = Message.read(noted, "the list of logins");
+        var logins = read.number(AS_OF) == revision ? read : new Message();
+        var since = since(logins);
+        var rows = new AccountRows(sink);
+        rows.head(enabled, revision, logins.number(DISABLED_AT));
+        for (var it : roles.entrySet()) {
+            rows.role(it.getKey().utf8(), AccountMessages.role(it.getKey(), it.getValue()));
+        }
+        for (var it : users.entrySet()) {
+            var name = it.getKey();
+            var user = AccountMessages.user(name, it.getValue(), since.getOrDefault(name, revision));
+            rows.user(name.utf8(), user);
+        }
+    }
+
+    private static Map<Bytes, Long> since(Message logins) throws IOException {
+        var since = new LinkedHashMap<Bytes, Long>();
+        for (var each : logins.each(USERS)) {
+            var user = Message.read(each, "the list of logins");
+            since.put(user.bytes(NAME), user.number(SINCE));
+        }
+        return since;
+    }
+}

@@ -1,0 +1,116 @@
+package turtlelab.node.snapshot.etcd;
+
+import java.io.IOException;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.bolt.BoltSink;
+import turtlelab.node.bolt.Damaged;
+import turtlelab.node.state.kv.KeyValue;
+import turtlelab.node.state.kv.KvStore;
+import turtlelab.node.state.kv.KvTables;
+import turtlelab.node.state.kv.KvTables.Version;
+import turtlelab.node.state.kv.index.Packed;
+import turtlelab.node.storage.ImageSink;
+import turtlelab.node.storage.Table;
+
+/**
+ * The versions of all keys, by revision. etcd notes its revision nowhere, but takes that of the
+ * last entry. Where that is too low, an entry without a key follows, which no client ever sees;
+ * {@code etcdutl snapshot restore --bump-revision} makes such an entry, too.
+ */
+final class Keys {
+    private static final int KEY = 1;
+    private static final int CREATED = 2;
+    private static final int MODIFIED = 3;
+    private static final int VERSION = 4;
+    private static final int VALUE = 5;
+    private static final int LEASE = 6;
+
+    private final ImageSink sink;
+    private long last;
+
+    /** Takes a bucket's entries into a table that somebody else begins. */
+    Keys(ImageSink sink) {
+        this.sink = sink;
+    }
+
+    /**
+     * Fills the bucket.
+     *
+     * @param revision of the store, at least
+     */
+    static void write(Table.Entries versions, long revision, BoltSink bucket) throws IOException {
+        var newest = KvStore.FIRST_REVISION;
+        while (versions.next()) {
+            var version = Version.of(versions.key(), versions.value());
+            newest = Packed.mainOf(version.packed());
+            bucket.entry(RevisionKey.of(version.packed()), message(version).encoded());
+        }
+        if (revision > newest) {
+            bucket.entry(RevisionKey.of(Packed.revision(revision, 0, true)), Bytes.EMPTY);
+        }
+    }
+
+    private static Message message(Version version) {
+        var it = version.keyValue();
+        var message = new Message().with(KEY, it.key());
+        return Packed.isDeletion(version.packed())
+                ? message
+                : message.with(CREATED, it.createRevision())
+                        .with(MODIFIED, it.modRevision())
+                        .with(VERSION, it.version())
+                        .with(VALUE, it.value())
+                        .with(LEASE, it.lease());
+    }
+
+    void take(Bytes key, Bytes value) throws IOException {
+        var packed = RevisionKey.packed(key);
+        if (packed >>> 1 <= last >>> 1) {
+            throw new Damaged("revision " + Packed.mainOf(packed) + " has two changes in one place");
+        }
+        last = packed;
+        if (!value.isEmpty()) {
+            var version = new Version(packed, keyValue(packed, value));
+            sink.entry(version.entryKey(), version.entryValue());
+        }
+    }
+
+    /** The revision of the last entry; 0 without any. */
+    long newest() {
+        return Packed.mainOf(last);
+    }
+
+    /**
+     * Ends the store. A compaction may have removed the newest changes, if they were deletions;
+     * then its revision is the store's.
+     */
+    void finish(long compacted) {
+        var revision = Math.max(KvStore.FIRST_REVISION, Math.max(newest(), compacted));
+        sink.table(KvTables.META);
+        sink.entry(KvTables.COMPACTED, Bytes.of(compacted));
+        sink.entry(KvTables.REVISION, Bytes.of(revision));
+    }
+
+    private static KeyValue keyValue(long packed, Bytes value) throws IOException {
+        var in = Message.read(value, "a version of a key");
+        var it =
+                new KeyValue(
+                        in.bytes(KEY),
+                        in.bytes(VALUE),
+                        in.number(CREATED),
+                        in.number(MODIFIED),
+                        in.number(VERSION),
+                        in.number(LEASE));
+        var main = Packed.mainOf(packed);
+        if (it.key().isEmpty() || !(Packed.isDeletion(packed) || isPutAt(main, it))) {
+            throw new Damaged("a change does not fit its revision " + main);
+        }
+        return it;
+    }
+
+    private static boolean isPutAt(long revision, KeyValue it) {
+        return it.modRevision() == revision
+                && it.createRevision() > 0
+                && it.createRevision() <= revision
+                && it.version() > 0;
+    }
+}

@@ -1,0 +1,115 @@
+package turtlelab.node.snapshot.etcd;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.WireFormat;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.bolt.Damaged;
+
+/** A message of protobuf, as etcd's entries are: numbered fields, each a number or bytes. */
+final class Message {
+    /** Far more than a role has permissions; each field takes memory, however short it is. */
+    private static final int MOST_FIELDS = 1 << 20;
+
+    private final List<Field> fields = new ArrayList<>();
+
+    private record Field(int id, long number, Bytes bytes, boolean isNumber) {
+        int size() {
+            return isNumber
+                    ? CodedOutputStream.computeInt64Size(id, number)
+                    : CodedOutputStream.computeByteArraySize(id, bytes.raw());
+        }
+    }
+
+    /**
+     * Reads one.
+     *
+     * @param what it is, for people
+     */
+    static Message read(Bytes encoded, String what) throws IOException {
+        var message = new Message();
+        var in = CodedInputStream.newInstance(encoded.raw());
+        try {
+            for (int tag = in.readTag(); tag != 0; tag = in.readTag()) {
+                message.take(tag, in);
+            }
+        } catch (InvalidProtocolBufferException _) {
+            throw new Damaged(what + " cannot be read");
+        }
+        return message;
+    }
+
+    private void take(int tag, CodedInputStream in) throws IOException {
+        var id = WireFormat.getTagFieldNumber(tag);
+        var type = WireFormat.getTagWireType(tag);
+        if (fields.size() == MOST_FIELDS) {
+            throw new InvalidProtocolBufferException("too many fields");
+        } else if (type == WireFormat.WIRETYPE_VARINT) {
+            with(id, in.readInt64());
+        } else if (type == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
+            withEach(id, List.of(Bytes.wrap(in.readByteArray())));
+        } else {
+            throw new InvalidProtocolBufferException("a kind of field that etcd does not write");
+        }
+    }
+
+    /** 0 is left out. */
+    Message with(int id, long number) {
+        if (number != 0) {
+            fields.add(new Field(id, number, Bytes.EMPTY, true));
+        }
+        return this;
+    }
+
+    /** No bytes are left out. */
+    Message with(int id, Bytes bytes) {
+        return bytes.isEmpty() ? this : withEach(id, List.of(bytes));
+    }
+
+    Message withEach(int id, List<Bytes> all) {
+        all.forEach(bytes -> fields.add(new Field(id, 0, bytes, false)));
+        return this;
+    }
+
+    long number(int id) {
+        return last(id).number();
+    }
+
+    Bytes bytes(int id) {
+        return last(id).bytes();
+    }
+
+    List<Bytes> each(int id) {
+        return fields.stream().filter(it -> it.id() == id).map(Field::bytes).toList();
+    }
+
+    Bytes encoded() throws IOException {
+        var size = 0;
+        for (var field : fields) {
+            size += field.size();
+        }
+        var bytes = new byte[size];
+        var out = CodedOutputStream.newInstance(bytes);
+        for (var field : fields) {
+            if (field.isNumber()) {
+                out.writeInt64(field.id(), field.number());
+            } else {
+                out.writeByteArray(field.id(), field.bytes().raw());
+            }
+        }
+        return Bytes.wrap(bytes);
+    }
+
+    private Field last(int id) {
+        for (var field : fields.reversed()) {
+            if (field.id() == id) {
+                return field;
+            }
+        }
+        return new Field(id, 0, Bytes.EMPTY, true);
+    }
+}

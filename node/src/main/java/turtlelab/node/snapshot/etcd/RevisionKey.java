@@ -1,0 +1,40 @@
+package turtlelab.node.snapshot.etcd;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.bolt.Damaged;
+import turtlelab.node.state.kv.index.Packed;
+
+/**
+ * A packed revision as etcd writes it: the main revision, an underscore, the number within it, and
+ * {@code t} for a deletion (a tombstone).
+ */
+final class RevisionKey {
+    private static final int BYTES = 2 * Long.BYTES + 1;
+    private static final byte BETWEEN = '_';
+    private static final byte TOMBSTONE = 't';
+
+    private RevisionKey() {}
+
+    static Bytes of(long packed) {
+        var key = ByteBuffer.allocate(BYTES + (Packed.isDeletion(packed) ? 1 : 0));
+        key.putLong(Packed.mainOf(packed)).put(BETWEEN).putLong(Packed.subOf(packed));
+        return Bytes.wrap((key.hasRemaining() ? key.put(TOMBSTONE) : key).array());
+    }
+
+    static long packed(Bytes key) throws IOException {
+        var isDeletion = key.length() == BYTES + 1 && key.at(BYTES) == TOMBSTONE;
+        if ((key.length() != BYTES && !isDeletion) || key.at(Long.BYTES) != BETWEEN) {
+            throw new Damaged(key + " is no revision");
+        }
+        var main = key.asByteBuffer().getLong();
+        var sub = key.asByteBuffer().getLong(Long.BYTES + 1);
+        if (main < 0 || main > Packed.MAX_MAIN || sub < 0 || sub > Packed.MAX_SUB) {
+            throw new IOException(
+                    "it has change %d of revision %d; turtled counts to change %d of revision %d"
+                            .formatted(sub, main, Packed.MAX_SUB, Packed.MAX_MAIN));
+        }
+        return Packed.revision(main, (int) sub, isDeletion);
+    }
+}

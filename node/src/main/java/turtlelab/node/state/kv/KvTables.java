@@ -1,0 +1,53 @@
+package turtlelab.node.state.kv;
+
+import turtlelab.node.base.Bytes;
+import turtlelab.node.state.kv.index.Packed;
+
+/** The tables of a {@link KvStore}, for those who read or fill them without opening the store. */
+public final class KvTables {
+    /** One entry for each {@link Version}. */
+    public static final String REVISIONS = "kv.revisions";
+
+    /** Numbers of eight bytes; each may be missing. */
+    public static final String META = "kv.meta";
+
+    /** The store's revision is this, or that of the newest version if that is greater. */
+    public static final Bytes REVISION = Bytes.utf8("revision");
+
+    /** The compacted revision. Opening the store removes what it has left behind. */
+    public static final Bytes COMPACTED = Bytes.utf8("compacted");
+
+    private KvTables() {}
+
+    /**
+     * A put or a deletion.
+     *
+     * @param packed its place: see {@link Packed}
+     */
+    public record Version(long packed, KeyValue keyValue) {
+        /** What an entry of the table says. */
+        public static Version of(Bytes key, Bytes value) {
+            var packed = Revisions.packed(key, value);
+            return new Version(packed, Revisions.decode(packed, value.asByteBuffer(), true));
+        }
+
+        public Bytes entryKey() {
+            return Revisions.place(packed);
+        }
+
+        public Bytes entryValue() {
+            return Packed.isDeletion(packed)
+                    ? Revisions.deletion(keyValue.key())
+                    : Revisions.put(keyValue);
+        }
+    }
+
+    /** The newest revision that one entry of any table tells of; 0 for none, or a damaged one. */
+    public static long revisionIn(String table, Bytes key, Bytes value) {
+        if (table.equals(REVISIONS) && key.length() == Long.BYTES && !value.isEmpty()) {
+            return Packed.mainOf(Revisions.packed(key, value));
+        }
+        var isRevision = table.equals(META) && key.equals(REVISION);
+        return isRevision && value.length() == Long.BYTES ? value.asByteBuffer().getLong() : 0;
+    }
+}

@@ -1,0 +1,49 @@
+package turtlelab.node.app.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.node.base.Eventually.eventually;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.node.app.TestNode;
+import turtlelab.node.snapshot.Saved;
+
+/** What an earlier build has written opens whole. */
+class EarlierBuildTest {
+    @TempDir private Path folder;
+
+    @Test
+    void itsDataDirIsGoneOnWith() throws Exception {
+        try (var node = new TestNode(folder, 187, 1)) {
+            Saved.unpack(Saved.EARLIER_BUILD, folder);
+            Files.move(folder.resolve("data"), node.directory());
+            assertWhole(node);
+        }
+    }
+
+    @Test
+    void itsSnapshotIsRestored() throws Exception {
+        try (var node = new TestNode(folder, 187, 2)) {
+            var file = Saved.unpack(Saved.EARLIER_BUILD, folder);
+            assertThat(Restored.status(file)).contains("\"revision\":7,");
+            Restored.into(node, file, node.entry());
+            assertWhole(node);
+        }
+    }
+
+    private static void assertWhole(TestNode node) throws Exception {
+        node.start(node.entry());
+        eventually(node::healthy);
+        var all = "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"revision\":%d}";
+        assertThat(node.v3("/kv/range", all.formatted(0)))
+                .contains("\"revision\":\"7\"", "\"count\":\"3\"", "Ymx1ZQ==", "eHh4".repeat(1666));
+        assertThat(node.v3("/kv/range", all.formatted(3))).contains("Z29uZQ==", "cmVk");
+        assertThat(node.v3("/kv/range", all.formatted(2))).contains("has been compacted");
+        assertThat(node.v3("/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
+                .contains("\"grantedTTL\":\"500000\"", "bGVhc2Vk");
+        assertThat(node.get("dir/old")).contains("\"value\":\"two\"");
+        assertThat(node.put("new", "1")).isTrue();
+    }
+}

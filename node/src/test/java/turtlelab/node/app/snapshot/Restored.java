@@ -1,0 +1,43 @@
+package turtlelab.node.app.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import turtlelab.node.app.TestNode;
+
+/** {@code turtled snapshot} as tests type it; it must succeed. */
+final class Restored {
+    private Restored() {}
+
+    /** Makes the data dir of a node of this cluster. */
+    static void into(TestNode node, Path file, String cluster, String... more) {
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                "restore",
+                                file.toString(),
+                                "--name=" + node.name(),
+                                "--initial-cluster=" + cluster,
+                                "--initial-advertise-peer-urls=" + node.peerUrl(),
+                                "--data-dir=" + node.directory()));
+        words.addAll(List.of(more));
+        run(words);
+    }
+
+    static String status(Path file) {
+        return run(List.of("status", file.toString()));
+    }
+
+    private static String run(List<String> words) {
+        var out = new ByteArrayOutputStream();
+        var err = new ByteArrayOutputStream();
+        var code = new SnapshotCommand(new PrintStream(out), new PrintStream(err)).run(words);
+        assertThat(code).as(err.toString(StandardCharsets.UTF_8)).isZero();
+        return out.toString(StandardCharsets.UTF_8).strip();
+    }
+}

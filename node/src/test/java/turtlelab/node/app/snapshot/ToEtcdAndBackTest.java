@@ -1,0 +1,188 @@
+package turtlelab.node.app.snapshot;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.node.base.Eventually.eventually;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.base.Thorough;
+import turtlelab.node.app.TestNode;
+import turtlelab.node.oracle.Etcdctl;
+import turtlelab.node.oracle.RealEtcd;
+import turtlelab.node.snapshot.Saved;
+
+/** Data go from turtled to the real etcd and back, with etcd's own etcdctl at each step. */
+class ToEtcdAndBackTest {
+    private static final int KEYS = Thorough.times(3000, 100_000);
+    private static final int AT_ONCE = 100;
+    private static final int LEASES = 20;
+
+    /** The keys are written at revisions up to here, and changed behind it. */
+    private static final long FILLED = 1 + KEYS / AT_ONCE;
+
+    private static final String CHEAP = "--bcrypt-cost=4";
+
+    @TempDir private Path folder;
+
+    @BeforeEach
+    void needEtcd() {
+        RealEtcd.assumeInstalled();
+        RealEtcd.assumeInstalled("etcdctl", "etcd-client");
+    }
+
+    @Test
+    void aClientSeesTheSameAtEachStation() throws Exception {
+        var ours = folder.resolve("ours.db");
+        var theirs = folder.resolve("theirs.db");
+        List<String> seen;
+        try (var first = started(new TestNode(folder, 188, 1))) {
+            var client = new Dump(new Etcdctl(first.clientUrl()));
+            fill(first, client);
+            seen = client.take(FILLED + 2);
+            save(client, ours);
+            client.run("snapshot restore %s --data-dir %s".formatted(ours, folder.resolve("data")));
+        }
+        long compacted;
+        try (var etcd = RealEtcd.start(folder)) {
+            var client = new Dump(new Etcdctl(etcd.url()));
+            assertSame(client.take(FILLED + 2), seen);
+            compacted = workOn(client);
+            seen = client.take(compacted);
+            save(client, theirs);
+        }
+        assertComesBack(theirs, 2, compacted, seen);
+        assertComesBack(folder.resolve("data/member/snap/db"), 3, compacted, seen);
+    }
+
+    @Test
+    void etcdBeginsAtARevisionThatNoKeyHas() throws Exception {
+        var file = folder.resolve("bumped.db");
+        try (var node = new TestNode(folder, 188, 4)) {
+            var old = Saved.unpack(Saved.EARLIER_BUILD, folder.resolve("old"));
+            Restored.into(node, old, node.entry(), "--bump-revision=1000");
+            var etcdctl = new Etcdctl(started(node).clientUrl());
+            etcdctl.run("snapshot save " + file, "");
+            etcdctl.run("snapshot restore %s --data-dir %s".formatted(file, folder.resolve("data")), "");
+        }
+        try (var etcd = RealEtcd.start(folder)) {
+            assertThat(new Etcdctl(etcd.url()).run("get '' --from-key -w json", ""))
+                    .contains("\"revision\":1007,", "\"count\":3");
+        }
+    }
+
+    @Test
+    void etcdStopsAtOurDataDirBeforeItTouchesAnything() throws Exception {
+        var node = started(new TestNode(folder, 188, 5));
+        node.close();
+        var before = files(node.directory());
+        var log = folder.resolve("log");
+        var etcd =
+                new ProcessBuilder("etcd", "--data-dir=" + node.directory(), "--listen-client-urls=" + node.clientUrl(), "--advertise-client-urls=" + node.clientUrl(), "--listen-peer-urls=" + node.peerUrl())
+                        .redirectError(log.toFile())
+                        .start();
+        try {
+            assertThat(etcd.waitFor(30, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            etcd.destroyForcibly();
+        }
+        assertThat(log).content().contains("create snapshot directory error");
+        assertThat(node.directory().resolve("member/snap")).content().contains("snapshot save");
+        assertThat(files(node.directory())).isEqualTo(before);
+    }
+
+    private static void fill(TestNode node, Dump client) throws Exception {
+        for (int id = 1; id <= LEASES; id++) {
+            node.v3("/lease/grant", "{\"ID\":%d,\"TTL\":%d}".formatted(id, 5000 + id));
+        }
+        write(node, 1, "first");
+        write(node, 3, "second".repeat(20));
+        assertThat(node.put("v2", "kept")).isTrue();
+        for (var words :
+                List.of(
+                        "del k/2 --prefix",
+                        "lease revoke 2",
+                        "put k/large " + "x".repeat(70_000),
+                        "compaction " + (FILLED + 2),
+                        "user add root:pw",
+                        "user add ada:secret",
+                        "user add certified --no-password",
+                        "role add reader",
+                        "role grant-permission reader read k --prefix",
+                        "user grant-role ada reader",
+                        "auth enable")) {
+            assertThat(client.etcdctl().run(words, "")).doesNotContain("\nexit ");
+        }
+    }
+
+    /** Every so manyth key; a sixth of them with one of the leases. */
+    private static void write(TestNode node, int step, String value) throws Exception {
+        var put = "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\",\"lease\":%d}}";
+        for (int from = 0; from < KEYS; from += step * AT_ONCE) {
+            var puts = new StringJoiner(",", "{\"success\":[", "]}");
+            for (int i = from; i < Math.min(KEYS, from + step * AT_ONCE); i += step) {
+                var lease = i % 6 == 0 ? 1 + i / 6 % LEASES : 0;
+                puts.add(put.formatted(base64("k/" + i), base64(value + i), lease));
+            }
+            assertThat(node.v3("/kv/txn", puts.toString())).contains("\"succeeded\":true");
+        }
+    }
+
+    /** etcd rebuilds our pages, and compacts away its newest change; gives that revision. */
+    private static long workOn(Dump client) throws Exception {
+        client.run("put k/new 1 --lease 1");
+        client.run("role grant-permission reader write other");
+        client.run("del k/1 --prefix");
+        var revision = client.revision();
+        client.run("compaction --physical " + revision);
+        return revision;
+    }
+
+    private void assertComesBack(Path file, int number, long compacted, List<String> seen)
+            throws Exception {
+        try (var node = new TestNode(folder, 188, number)) {
+            Restored.into(node, file, node.entry(), "--skip-hash-check=" + file.endsWith("db"));
+            assertSame(new Dump(new Etcdctl(started(node).clientUrl())).take(compacted), seen);
+            assertThat(node.get("v2")).contains("kept");
+        }
+    }
+
+    private static void save(Dump client, Path file) throws Exception {
+        client.run("snapshot save " + file);
+        assertThat(Restored.status(file)).isEqualTo(client.run("snapshot status -w json " + file));
+    }
+
+    /** Megabytes of keys would drown the report. */
+    private static void assertSame(List<String> actual, List<String> expected) {
+        assertThat(actual.stream().map(ToEtcdAndBackTest::brief))
+                .containsExactlyElementsOf(expected.stream().map(ToEtcdAndBackTest::brief).toList());
+        assertThat(actual.equals(expected)).isTrue();
+    }
+
+    private static String brief(String part) {
+        return part.substring(0, Math.min(500, part.length())) + " #" + part.hashCode();
+    }
+
+    private static TestNode started(TestNode node) throws Exception {
+        node.start(node.entry(), CHEAP);
+        eventually(node::healthy);
+        return node;
+    }
+
+    private static List<String> files(Path folder) throws Exception {
+        try (var all = Files.walk(folder)) {
+            return all.filter(Files::isRegularFile).map(it -> it + " " + it.toFile().lastModified()).sorted().toList();
+        }
+    }
+
+    private static String base64(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+}

@@ -1,0 +1,60 @@
+package turtlelab.node.snapshot;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import java.util.zip.ZipInputStream;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.state.Restoration;
+import turtlelab.node.state.State;
+import turtlelab.node.storage.Mark;
+import turtlelab.node.storage.Storage;
+
+/**
+ * Files for tests. Each archive has a {@code snapshot.db} of a member that was told: put gone, put
+ * colour red, put colour blue, del gone, put leased with the lease 7, put long, compaction 3, and
+ * the v2 key /dir/old.
+ */
+public final class Saved {
+    /** Also the folder {@code data} of that member, stopped. */
+    public static final String EARLIER_BUILD = "dd49d288.zip";
+
+    /** Also 60 keys more, and the user ada with the password secret and the role reader. */
+    public static final String ETCD = "etcd-3.4.23.zip";
+
+    private Saved() {}
+
+    /** A snapshot at index 77. */
+    public static byte[] of(Storage storage) throws IOException {
+        State.open(storage); // makes the tables that a restored storage lacks
+        var bytes = new ByteArrayOutputStream();
+        try (var image = storage.image(new Mark(77, 9, Bytes.EMPTY))) {
+            SnapshotExport.send(image, (piece, _) -> bytes.write(piece.array(), 0, piece.limit()));
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Gives the snapshot. */
+    public static Path unpack(String archive, Path folder) throws IOException {
+        try (var zip = new ZipInputStream(Saved.class.getResourceAsStream(archive))) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                var file = folder.resolve(entry.getName());
+                Files.createDirectories(Objects.requireNonNull(file.getParent()));
+                Files.copy(zip, file);
+            }
+        }
+        return folder.resolve("snapshot.db");
+    }
+
+    static Storage restored(Path snapshot) throws IOException {
+        var storage = Storage.inMemory();
+        var restoration = new Restoration(storage);
+        try (var file = SnapshotFile.open(snapshot, Checksum.IF_PRESENT)) {
+            file.read(restoration);
+        }
+        restoration.finish(Mark.ORIGIN, 0, false);
+        return storage;
+    }
+}

@@ -1,0 +1,121 @@
+package turtlelab.node.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.base.MemberId;
+import turtlelab.node.state.Command;
+import turtlelab.node.state.Result;
+import turtlelab.node.state.State;
+import turtlelab.node.state.alarm.Alarm;
+import turtlelab.node.state.alarm.RaisedAlarm;
+import turtlelab.node.state.auth.AccountChange;
+import turtlelab.node.state.auth.Permission;
+import turtlelab.node.state.kv.KeyRange;
+import turtlelab.node.state.kv.KvStore;
+import turtlelab.node.state.kv.Operation;
+import turtlelab.node.state.v2.V2Command;
+import turtlelab.node.storage.Storage;
+
+/** Nothing of a state is lost on its way through etcd's form. */
+class SnapshotExportTest {
+    private static final String HASH = "$2a$10$" + "x".repeat(53);
+
+    @TempDir private Path folder;
+    private final Storage storage = Storage.inMemory();
+    private final State state = State.open(storage);
+
+    @Test
+    void versionsDeletionsAndLeasesComeBack() throws IOException {
+        apply(new Command.GrantLease(-5, 60), new Command.GrantLease(7, 9));
+        var both = List.<Operation>of(put("a", 7), put("b", -5), put("c", 0));
+        apply(new Command.Write(new Operation.Txn(List.of(), both, List.of())));
+        apply(new Command.Write(put("a", 0)), new Command.RevokeLease(-5), new Command.Compact(3));
+
+        var restored = assertTablesComeBack("kv.revisions", "leases");
+
+        assertThat(restored.kv().revision()).isEqualTo(4);
+        assertThat(restored.kv().compactedRevision()).isEqualTo(3);
+    }
+
+    @Test
+    void v2KeysOfAnyLengthComeBack() throws IOException {
+        var content = V2Command.Content.file("v".repeat(100_000));
+        apply(new Command.V2(new V2Command.Set("/d/" + "k".repeat(40_000), content)));
+
+        assertTablesComeBack("v2.nodes", "v2.events");
+    }
+
+    @Test
+    void accountsComeBackWithTheAgeOfTheirLogins() throws IOException {
+        var range = new KeyRange(Bytes.utf8("a"), Bytes.utf8("b"));
+        List.of(
+                        new AccountChange.AddUser("root", HASH),
+                        new AccountChange.AddUser("certified", ""),
+                        new AccountChange.GrantRole("root", "root"),
+                        new AccountChange.AddRole("r"),
+                        new AccountChange.Permit("r", new Permission(range, false, true)),
+                        new AccountChange.Enable())
+                .forEach(change -> apply(new Command.ChangeAccounts(change)));
+
+        assertThat(assertTablesComeBack("accounts").accounts().enabled()).isTrue();
+    }
+
+    @Test
+    void aRevisionThatNoKeyHasComesBack() throws IOException {
+        KvStore.open(storage).skip(1000, false);
+
+        var restored = State.open(Saved.restored(saved()));
+
+        assertThat(restored.kv().revision()).isEqualTo(1001);
+        assertThat(restored.kv().keys()).isZero();
+        assertThat(restored.kv().compactedRevision()).isEqualTo(KvStore.NEVER);
+    }
+
+    @Test
+    void anAlarmAboutWrongDataIsToldToWhoRestores() throws IOException {
+        apply(new Command.RaiseAlarm(new RaisedAlarm(new MemberId(0xab), Alarm.CORRUPT)));
+
+        try (var file = SnapshotFile.open(saved(), Checksum.REQUIRED)) {
+            assertThat(file.warnings()).singleElement().asString().contains("ab had the alarm");
+        }
+    }
+
+    private State assertTablesComeBack(String... tables) throws IOException {
+        var restored = Saved.restored(saved());
+        for (var table : tables) {
+            assertThat(rows(restored, table)).isNotEmpty().isEqualTo(rows(storage, table));
+        }
+        return State.open(restored);
+    }
+
+    private Path saved() throws IOException {
+        state.save();
+        return Files.write(folder.resolve("snapshot.db"), Saved.of(storage));
+    }
+
+    private void apply(Command... commands) {
+        for (var command : commands) {
+            assertThat(state.apply(command, 1)).isNotInstanceOf(Result.Refused.class);
+        }
+    }
+
+    private static Operation put(String key, long lease) {
+        return new Operation.Put(Bytes.utf8(key), Bytes.utf8("1"), lease, false, false, false);
+    }
+
+    private static List<Bytes> rows(Storage storage, String table) {
+        var rows = new ArrayList<Bytes>();
+        for (var entries = storage.table(table).from(Bytes.EMPTY); entries.next(); ) {
+            rows.addAll(List.of(entries.key(), entries.value()));
+        }
+        return rows;
+    }
+}

@@ -1,0 +1,127 @@
+package turtlelab.node.snapshot;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.List;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.join.base.Thorough;
+import turtlelab.node.auth.Passwords;
+import turtlelab.node.state.State;
+import turtlelab.node.storage.ImageSink;
+
+/** A file that real etcd wrote, whole and damaged; and files that are no snapshots. */
+class SnapshotFileTest {
+    private static final int PAGE = 4096;
+
+    @TempDir private Path folder;
+
+    @Test
+    void itsNumbersAreThoseThatEtcdctlPrints() throws IOException {
+        try (var file = SnapshotFile.open(Saved.unpack(Saved.ETCD, folder), Checksum.REQUIRED)) {
+            assertThat(file.inventory()).isEqualTo(new Inventory(93080317, 67, 75, 61440, List.of()));
+        }
+    }
+
+    @Test
+    void keysLeasesAndPasswordsOfEtcdCount() throws Exception {
+        var state = State.open(Saved.restored(Saved.unpack(Saved.ETCD, folder)));
+
+        assertThat(state.kv().keys()).as("the deleted one too").isEqualTo(64);
+        assertThat(state.kv().compactedRevision()).isEqualTo(3);
+        assertThat(state.leases().find(7)).extracting("ttlSeconds").isEqualTo(500_000L);
+        var ada = state.accounts().user("ada").orElseThrow();
+        assertThat(ada.roles()).containsExactly("reader");
+        assertThat(ada.since()).isEqualTo(state.accounts().revision());
+        assertThat(new Passwords(new SecureRandom()).isRight("secret", ada.hash())).isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "'', it is empty",
+        "Salted__12345678, it is encrypted",
+        "age-encryption.org/v1, it is encrypted",
+        "BZh91AY, unpack it",
+        "some text, no snapshot of etcd or turtled"
+    })
+    void aForeignFileIsCalledWhatItIs(String content, String words) throws IOException {
+        var file = Files.writeString(folder.resolve("x"), content);
+        assertThatThrownBy(() -> Saved.restored(file)).hasMessageContainingAll(file + ": ", words);
+    }
+
+    @Test
+    void aFolderIsAnsweredWithTheFileInIt() {
+        assertThatThrownBy(() -> Saved.restored(folder)).hasMessageContaining("member/snap/db");
+    }
+
+    @Test
+    void aDatabaseThatChangesWhileItIsReadIsRefused() throws IOException {
+        var path = Saved.unpack(Saved.ETCD, folder);
+        var other = Saved.of(Saved.restored(path));
+        try (var file = SnapshotFile.open(path, Checksum.REQUIRED)) {
+            Files.write(path, other);
+            assertThatThrownBy(() -> file.read(ImageSink.NOBODY)).hasMessageContaining("stop its etcd");
+        }
+    }
+
+    /** Without a checksum a changed value cannot be known; all else must end in words. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Timeout(300)
+    void whateverIsDamagedItIsRefusedOrAStateThatOpens(boolean ours) throws IOException {
+        var path = Saved.unpack(Saved.ETCD, folder);
+        var whole = ours ? Saved.of(Saved.restored(path)) : Files.readAllBytes(path);
+        var bare = Arrays.copyOf(whole, whole.length - Checksum.BYTES);
+        Files.write(path, bare);
+        var seeds = Thorough.times(500, 10_000);
+        var refused = 0;
+        try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
+            for (int seed = 0; seed < seeds; seed++) {
+                file.write(damaged(bare, new SplittableRandom(seed)), 0);
+                refused += isRefused(path, seed) ? 1 : 0;
+            }
+        }
+        assertThat(refused).isBetween(seeds / 5, seeds - 1);
+    }
+
+    /** Most of all at the front of pages, where lengths and pointers are. */
+    private static ByteBuffer damaged(byte[] whole, SplittableRandom chance) {
+        var bytes = whole.clone();
+        for (int left = chance.nextInt(1, 4); left > 0; left--) {
+            var page = chance.nextInt(2, bytes.length / PAGE) * PAGE;
+            var at = page + chance.nextInt(1 << chance.nextInt(4, 13));
+            switch (chance.nextInt(4)) {
+                case 0 -> bytes[at] = (byte) (bytes[at] ^ (1 << chance.nextInt(8)));
+                case 1 -> bytes[at] = (byte) chance.nextInt(bytes.length / PAGE);
+                case 2 -> Arrays.fill(bytes, at, Math.min(at + 4, bytes.length), (byte) -1);
+                default -> System.arraycopy(whole, chance.nextInt(whole.length - 16), bytes, Math.min(at, bytes.length - 16), 16);
+            }
+        }
+        return ByteBuffer.wrap(bytes);
+    }
+
+    private static boolean isRefused(Path path, int seed) throws IOException {
+        try (var storage = Saved.restored(path)) {
+            assertThat(State.open(storage).kv().revision()).isPositive();
+            return false;
+        } catch (SnapshotFile.Refused _) {
+            return true;
+        } catch (RuntimeException e) {
+            throw new AssertionError("seed " + seed, e);
+        }
+    }
+}
