@@ -81,8 +81,7 @@ final class Pages {
 
     private void claim(long id) throws Damaged {
         if (id < FIRST || id >= meta.pages()) {
-            throw new Damaged(
-                    "it points at page %d, and has %d pages".formatted(id, meta.pages()));
+            throw new Damaged("it points at page %d, and has %d pages".formatted(id, meta.pages()));
         }
         if (taken.get((int) id)) {
             throw new Damaged("page " + id + " is reached twice");

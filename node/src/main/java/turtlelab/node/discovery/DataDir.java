@@ -85,8 +85,8 @@ public final class DataDir implements AutoCloseable {
     }
 
     /**
-     * etcd would take our log for a damaged one of its own, which its newer versions mend by cutting
-     * it off. A file where it wants a folder stops it before that.
+     * etcd would take our log for a damaged one of its own, which its newer versions mend by
+     * cutting it off. A file where it wants a folder stops it before that.
      */
     private static void keepEtcdOut(Path member) {
         try {

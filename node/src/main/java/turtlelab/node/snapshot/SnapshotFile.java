@@ -46,7 +46,8 @@ public final class SnapshotFile implements Closeable {
     public static SnapshotFile open(Path path, Checksum checksum) throws IOException {
         var channel = channel(path);
         try {
-            return new SnapshotFile(path, channel, form(new Source(channel, channel.size()), checksum));
+            return new SnapshotFile(
+                    path, channel, form(new Source(channel, channel.size()), checksum));
         } catch (IOException e) {
             channel.close();
             throw refusal(path, e);
@@ -83,7 +84,9 @@ public final class SnapshotFile implements Closeable {
     private static FileChannel channel(Path path) throws IOException {
         if (Files.isDirectory(path)) {
             throw new Refused(
-                    path + " is a folder: name a snapshot, or the member/snap/db of a stopped etcd");
+                    path
+                            + " is a folder: name a snapshot, or the member/snap/db of a stopped"
+                            + " etcd");
         }
         try {
             return FileChannel.open(path);

@@ -110,21 +110,25 @@ class BoltFileTest {
     }
 
     private void assertRefused(ByteBuffer file, String words) {
-        assertThatThrownBy(() -> read(file)).isInstanceOf(Damaged.class).hasMessageContaining(words);
+        assertThatThrownBy(() -> read(file))
+                .isInstanceOf(Damaged.class)
+                .hasMessageContaining(words);
     }
 
     private static ByteBuffer usual() throws IOException {
         return written(content(300, 8, _ -> 100));
     }
 
-    private static BoltWriter.Content content(int count, int keyBytes, IntUnaryOperator valueBytes) {
+    private static BoltWriter.Content content(
+            int count, int keyBytes, IntUnaryOperator valueBytes) {
         return sink -> {
             sink.bucket(Bytes.utf8("empty"));
             sink.bucket(Bytes.utf8("full"));
             for (int i = 0; i < count; i++) {
                 var value = new byte[valueBytes.applyAsInt(i)];
                 Arrays.fill(value, (byte) (0x80 | i));
-                sink.entry(Bytes.wrap(Arrays.copyOf(Bytes.of(i).raw(), keyBytes)), Bytes.wrap(value));
+                sink.entry(
+                        Bytes.wrap(Arrays.copyOf(Bytes.of(i).raw(), keyBytes)), Bytes.wrap(value));
             }
         };
     }
@@ -140,7 +144,10 @@ class BoltFileTest {
     /** Where they begin. */
     private static List<Integer> branches(ByteBuffer file) {
         return IntStream.iterate(0, at -> at < file.capacity(), at -> at + Page.SIZE)
-                .filter(at -> file.getLong(at) == at / Page.SIZE && file.getShort(at + 8) == Page.BRANCH)
+                .filter(
+                        at ->
+                                file.getLong(at) == at / Page.SIZE
+                                        && file.getShort(at + 8) == Page.BRANCH)
                 .boxed()
                 .toList();
     }

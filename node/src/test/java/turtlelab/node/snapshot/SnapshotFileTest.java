@@ -33,7 +33,8 @@ class SnapshotFileTest {
     @Test
     void itsNumbersAreThoseThatEtcdctlPrints() throws IOException {
         try (var file = SnapshotFile.open(Saved.unpack(Saved.ETCD, folder), Checksum.REQUIRED)) {
-            assertThat(file.inventory()).isEqualTo(new Inventory(93080317, 67, 75, 61440, List.of()));
+            assertThat(file.inventory())
+                    .isEqualTo(new Inventory(93080317, 67, 75, 61440, List.of()));
         }
     }
 
@@ -74,7 +75,8 @@ class SnapshotFileTest {
         var other = Saved.of(Saved.restored(path));
         try (var file = SnapshotFile.open(path, Checksum.REQUIRED)) {
             Files.write(path, other);
-            assertThatThrownBy(() -> file.read(ImageSink.NOBODY)).hasMessageContaining("stop its etcd");
+            assertThatThrownBy(() -> file.read(ImageSink.NOBODY))
+                    .hasMessageContaining("stop its etcd");
         }
     }
 
@@ -108,7 +110,13 @@ class SnapshotFileTest {
                 case 0 -> bytes[at] = (byte) (bytes[at] ^ (1 << chance.nextInt(8)));
                 case 1 -> bytes[at] = (byte) chance.nextInt(bytes.length / PAGE);
                 case 2 -> Arrays.fill(bytes, at, Math.min(at + 4, bytes.length), (byte) -1);
-                default -> System.arraycopy(whole, chance.nextInt(whole.length - 16), bytes, Math.min(at, bytes.length - 16), 16);
+                default ->
+                        System.arraycopy(
+                                whole,
+                                chance.nextInt(whole.length - 16),
+                                bytes,
+                                Math.min(at, bytes.length - 16),
+                                16);
             }
         }
         return ByteBuffer.wrap(bytes);

@@ -84,7 +84,10 @@ public final class SnapshotCommand {
             out.println(
                     "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
                             .formatted(
-                                    found.hash(), found.revision(), found.entries(), found.bytes()));
+                                    found.hash(),
+                                    found.revision(),
+                                    found.entries(),
+                                    found.bytes()));
             warn(file.warnings());
         }
     }

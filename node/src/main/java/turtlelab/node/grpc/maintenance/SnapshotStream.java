@@ -19,9 +19,9 @@ import turtlelab.node.storage.ImageReader;
 
 /**
  * The Snapshot call: this member's whole state as a database of etcd, in pieces, and a SHA-256 of
- * all of them as the last piece. Works without a quorum and on learners. Each stream
- * has a virtual thread of its own, {@code snapshot-stream}, which reads only as fast as the client
- * takes; who takes nothing for a minute is given up, since the image holds disk space.
+ * all of them as the last piece. Works without a quorum and on learners. Each stream has a virtual
+ * thread of its own, {@code snapshot-stream}, which reads only as fast as the client takes; who
+ * takes nothing for a minute is given up, since the image holds disk space.
  */
 public final class SnapshotStream implements Conversation<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);

@@ -46,11 +46,16 @@ final class AccountMessages {
         var permissions = new ArrayList<Bytes>();
         for (var it : role) {
             if (it.reads() || it.writes()) {
-                var type = new Message().with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
-                permissions.add(type.with(KEY, it.range().key()).with(END, it.range().end()).encoded());
+                var type =
+                        new Message().with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
+                permissions.add(
+                        type.with(KEY, it.range().key()).with(END, it.range().end()).encoded());
             }
         }
-        return new Message().with(NAME, Bytes.utf8(name)).withEach(PERMISSIONS, permissions).encoded();
+        return new Message()
+                .with(NAME, Bytes.utf8(name))
+                .withEach(PERMISSIONS, permissions)
+                .encoded();
     }
 
     /** No password fits what is no hash, in etcd too: such a user comes by certificate only. */
@@ -61,7 +66,9 @@ final class AccountMessages {
                 Message.read(user.bytes(OPTIONS), "a user").number(NO_PASSWORD) == 0
                         && BCRYPT.matcher(hash).matches();
         return new User(
-                hasPassword ? hash : "", since, user.each(ROLES).stream().map(Bytes::utf8).toList());
+                hasPassword ? hash : "",
+                since,
+                user.each(ROLES).stream().map(Bytes::utf8).toList());
     }
 
     static List<Permission> role(Bytes name, Bytes value) throws IOException {
@@ -70,7 +77,9 @@ final class AccountMessages {
             var it = Message.read(each, "a permission");
             var type = it.number(TYPE);
             var range = new KeyRange(it.bytes(KEY), it.bytes(END));
-            role.add(new Permission(range, type == READ || type == BOTH, type == WRITE || type == BOTH));
+            role.add(
+                    new Permission(
+                            range, type == READ || type == BOTH, type == WRITE || type == BOTH));
         }
         return role;
     }

@@ -40,11 +40,13 @@ final class Auth {
         file.entry(REVISION, Bytes.of(accounts.revision()));
         file.bucket(Bucket.ROLES.bytes());
         for (var name : accounts.roleNames()) {
-            file.entry(Bytes.utf8(name), AccountMessages.of(name, accounts.role(name).orElseThrow()));
+            file.entry(
+                    Bytes.utf8(name), AccountMessages.of(name, accounts.role(name).orElseThrow()));
         }
         file.bucket(Bucket.USERS.bytes());
         for (var name : accounts.userNames()) {
-            file.entry(Bytes.utf8(name), AccountMessages.of(name, accounts.user(name).orElseThrow()));
+            file.entry(
+                    Bytes.utf8(name), AccountMessages.of(name, accounts.user(name).orElseThrow()));
         }
     }
 
@@ -96,7 +98,8 @@ final class Auth {
         }
         for (var it : users.entrySet()) {
             var name = it.getKey();
-            var user = AccountMessages.user(name, it.getValue(), since.getOrDefault(name, revision));
+            var user =
+                    AccountMessages.user(name, it.getValue(), since.getOrDefault(name, revision));
             rows.user(name.utf8(), user);
         }
     }

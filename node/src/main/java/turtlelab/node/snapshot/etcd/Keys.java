@@ -65,7 +65,8 @@ final class Keys {
     void take(Bytes key, Bytes value) throws IOException {
         var packed = RevisionKey.packed(key);
         if (packed >>> 1 <= last >>> 1) {
-            throw new Damaged("revision " + Packed.mainOf(packed) + " has two changes in one place");
+            throw new Damaged(
+                    "revision " + Packed.mainOf(packed) + " has two changes in one place");
         }
         last = packed;
         if (!value.isEmpty()) {

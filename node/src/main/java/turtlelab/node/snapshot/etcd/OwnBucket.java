@@ -32,7 +32,8 @@ final class OwnBucket {
     static void write(ImageReader rest, Bytes logins, BoltSink bucket) throws IOException {
         var piece = ByteBuffer.allocate(PIECE_BYTES);
         for (long number = 0; rest.read(piece.clear()) >= 0; number++) {
-            bucket.entry(Bytes.of(number), Bytes.wrap(Arrays.copyOf(piece.array(), piece.position())));
+            bucket.entry(
+                    Bytes.of(number), Bytes.wrap(Arrays.copyOf(piece.array(), piece.position())));
         }
         bucket.entry(LOGINS, logins);
     }

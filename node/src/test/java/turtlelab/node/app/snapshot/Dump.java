@@ -26,7 +26,8 @@ record Dump(Etcdctl etcdctl) {
     /** Keys now and at the compaction, which is there and no earlier; leases; accounts. */
     List<String> take(long compacted) throws Exception {
         var parts = new ArrayList<>(List.of("revision " + revision(), keys(0), keys(compacted)));
-        assertThat(etcdctl.run("get none --rev " + (compacted - 1) + ROOT, "")).contains("compacted");
+        assertThat(etcdctl.run("get none --rev " + (compacted - 1) + ROOT, ""))
+                .contains("compacted");
         parts.add(new TreeSet<>(run("lease list").lines().toList()).toString());
         var lease = new JsonMapper().readTree(run("lease timetolive 1 --keys -w json"));
         parts.add(lease.get("granted-ttl") + " s, keys: " + lease.get("keys").size());

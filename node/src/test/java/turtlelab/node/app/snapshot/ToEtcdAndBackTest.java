@@ -70,7 +70,9 @@ class ToEtcdAndBackTest {
             Restored.into(node, old, node.entry(), "--bump-revision=1000");
             var etcdctl = new Etcdctl(started(node).clientUrl());
             etcdctl.run("snapshot save " + file, "");
-            etcdctl.run("snapshot restore %s --data-dir %s".formatted(file, folder.resolve("data")), "");
+            etcdctl.run(
+                    "snapshot restore %s --data-dir %s".formatted(file, folder.resolve("data")),
+                    "");
         }
         try (var etcd = RealEtcd.start(folder)) {
             assertThat(new Etcdctl(etcd.url()).run("get '' --from-key -w json", ""))
@@ -85,7 +87,12 @@ class ToEtcdAndBackTest {
         var before = files(node.directory());
         var log = folder.resolve("log");
         var etcd =
-                new ProcessBuilder("etcd", "--data-dir=" + node.directory(), "--listen-client-urls=" + node.clientUrl(), "--advertise-client-urls=" + node.clientUrl(), "--listen-peer-urls=" + node.peerUrl())
+                new ProcessBuilder(
+                                "etcd",
+                                "--data-dir=" + node.directory(),
+                                "--listen-client-urls=" + node.clientUrl(),
+                                "--advertise-client-urls=" + node.clientUrl(),
+                                "--listen-peer-urls=" + node.peerUrl())
                         .redirectError(log.toFile())
                         .start();
         try {
@@ -162,7 +169,8 @@ class ToEtcdAndBackTest {
     /** Megabytes of keys would drown the report. */
     private static void assertSame(List<String> actual, List<String> expected) {
         assertThat(actual.stream().map(ToEtcdAndBackTest::brief))
-                .containsExactlyElementsOf(expected.stream().map(ToEtcdAndBackTest::brief).toList());
+                .containsExactlyElementsOf(
+                        expected.stream().map(ToEtcdAndBackTest::brief).toList());
         assertThat(actual.equals(expected)).isTrue();
     }
 
@@ -178,7 +186,10 @@ class ToEtcdAndBackTest {
 
     private static List<String> files(Path folder) throws Exception {
         try (var all = Files.walk(folder)) {
-            return all.filter(Files::isRegularFile).map(it -> it + " " + it.toFile().lastModified()).sorted().toList();
+            return all.filter(Files::isRegularFile)
+                    .map(it -> it + " " + it.toFile().lastModified())
+                    .sorted()
+                    .toList();
         }
     }
 

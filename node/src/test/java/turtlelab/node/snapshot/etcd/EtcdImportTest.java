@@ -55,7 +55,8 @@ class EtcdImportTest {
     void whatNewerVersionsNoteBesidesIsPassedOver() throws IOException {
         in(Bucket.CLUSTER).entry(Bytes.utf8("downgrade"), Bytes.utf8("{}"));
         in(Bucket.KEY).entry(revision(2), put(2));
-        in(Bucket.LEASE).entry(Bytes.of(7), new Message().with(1, 7).with(2, 600).with(3, 20).encoded());
+        in(Bucket.LEASE)
+                .entry(Bytes.of(7), new Message().with(1, 7).with(2, 600).with(3, 20).encoded());
         in(Bucket.META).entry(Bytes.utf8("confState"), Bytes.utf8("{\"voters\":[1]}"));
         file.entry(Bucket.STORAGE_VERSION, Bytes.utf8("3.6.0"));
         file.entry(Bytes.utf8("term"), Bytes.of(2));
@@ -111,6 +112,11 @@ class EtcdImportTest {
     }
 
     private static Bytes put(long revision) throws IOException {
-        return new Message().with(1, Bytes.utf8("k")).with(2, 2).with(3, revision).with(4, revision - 1).encoded();
+        return new Message()
+                .with(1, Bytes.utf8("k"))
+                .with(2, 2)
+                .with(3, revision)
+                .with(4, revision - 1)
+                .encoded();
     }
 }
