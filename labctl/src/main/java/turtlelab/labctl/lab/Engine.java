@@ -24,12 +24,17 @@ public enum Engine {
         return switch (this) {
             case ETCD ->
                     Optional.of(
-                                    ("%s is the data dir of a turtled, which etcd cannot read: start turtled on it, run `etcdctl snapshot save FILE`, and raise a new lab with `labctl up --engine etcd --from FILE`")
+                                    ("%s is the data dir of a turtled, which etcd cannot read:"
+                                         + " start turtled on it, run `etcdctl snapshot save FILE`,"
+                                         + " and raise a new lab with `labctl up --engine etcd"
+                                         + " --from FILE`")
                                             .formatted(data))
                             .filter(_ -> isOurs);
             case TURTLED ->
                     Optional.of(
-                                    ("%s is the data dir of etcd itself: move it away, and raise a new lab with `labctl up --from` and its member/snap/db")
+                                    ("%s is the data dir of etcd itself: move it away, and raise a"
+                                                    + " new lab with `labctl up --from` and its"
+                                                    + " member/snap/db")
                                             .formatted(data))
                             .filter(_ -> !isOurs && Files.exists(database));
         };

@@ -72,7 +72,8 @@ public final class UpCommand implements Callable<Integer> {
             names = "--from",
             paramLabel = "FILE",
             description =
-                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.6, or of a stopped etcd's member/snap/db.")
+                    "Begin a new lab with the data of a snapshot, of turtled or of etcd 3.4 to 3.6,"
+                            + " or of a stopped etcd's member/snap/db.")
     private @Nullable Path from;
 
     @Option(names = "--json", description = "Print the nodes as JSON.")

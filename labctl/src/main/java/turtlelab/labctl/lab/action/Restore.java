@@ -9,11 +9,11 @@ import java.util.Objects;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.Tree;
+import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.Bootstrap;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
-import turtlelab.join.base.InParallel;
 
 /**
  * Gives the nodes of a lab that is not raised yet the data of a snapshot; {@link Up} then finds
@@ -56,11 +56,13 @@ public final class Restore {
         if (lab.driver().carriesTheDaemon()) {
             throw new LabFailure(
                     LabFailure.Kind.CONFIGURATION,
-                    "--from: the nodes of the driver %s keep their data on machines of their own; use --driver local or netns"
+                    ("--from: the nodes of the driver %s keep their data on machines of their"
+                                    + " own; use --driver local or netns")
                             .formatted(lab.driver().name()));
         }
         if (lab.folder().isRecorded()) {
-            throw refused("a lab stands here: remove it with `labctl down`, or take another --seat");
+            throw refused(
+                    "a lab stands here: remove it with `labctl down`, or take another --seat");
         }
         for (var node : nodes) {
             if (Files.exists(data(node))) {
@@ -75,7 +77,8 @@ public final class Restore {
                 List.of(
                         "--name=" + node.name(),
                         "--data-dir=" + staging.resolve(node.name()),
-                        "--initial-cluster=" + Bootstrap.founding(lab.lab(), lab.driver()).cluster(),
+                        "--initial-cluster="
+                                + Bootstrap.founding(lab.lab(), lab.driver()).cluster(),
                         "--initial-cluster-token=" + lab.lab().token(),
                         "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
     }

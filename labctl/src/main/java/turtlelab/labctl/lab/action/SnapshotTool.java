@@ -35,7 +35,8 @@ record SnapshotTool(LiveLab lab, Path file) {
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
             throw failure(
-                    "etcd cannot read %s. If an earlier build of turtled saved it, raise a lab of turtled from it and save it anew"
+                    ("etcd cannot read %s. If an earlier build of turtled saved it, raise a lab"
+                                    + " of turtled from it and save it anew")
                             .formatted(file));
         }
         return warnings.lines().toList();
@@ -69,7 +70,10 @@ record SnapshotTool(LiveLab lab, Path file) {
                 .filter(Files::isExecutable)
                 .findFirst()
                 .orElseThrow(
-                        () -> failure("no etcdutl or etcdctl beside %s: apt install etcd-client".formatted(etcd)));
+                        () ->
+                                failure(
+                                        "no etcdutl or etcdctl beside %s: apt install etcd-client"
+                                                .formatted(etcd)));
     }
 
     private Output run(Path program, String verb, List<String> flags) {

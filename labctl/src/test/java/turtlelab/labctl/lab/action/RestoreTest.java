@@ -11,12 +11,12 @@ import java.time.Duration;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.drivers.Drivers;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.drivers.Drivers;
-import turtlelab.labctl.stage.TestLabs;
 import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.stage.TestLabs;
 
 /** A new lab gets the data of a snapshot from etcd's tool, here a script that notes its words. */
 class RestoreTest {

@@ -48,7 +48,8 @@ final class Cluster {
             return Optional.empty();
         }
         return Optional.of(
-                "member %s had the alarm CORRUPT: if this file is of that member, its data may be wrong"
+                ("member %s had the alarm CORRUPT: if this file is of that member, its data"
+                                + " may be wrong")
                         .formatted(new MemberId(it.number(MEMBER))));
     }
 

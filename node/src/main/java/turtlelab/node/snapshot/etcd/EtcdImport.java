@@ -93,7 +93,8 @@ public final class EtcdImport implements BoltSink {
             appliedIndex = value.asByteBuffer().getLong();
         } else if (key.equals(Bucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-6]\\..*")) {
             throw new IOException(
-                    "it has the form of etcd %s, and turtled reads 3.4 to 3.6: downgrade that etcd, or copy its keys with `etcdctl make-mirror`"
+                    ("it has the form of etcd %s, and turtled reads 3.4 to 3.6: downgrade that"
+                                    + " etcd, or copy its keys with `etcdctl make-mirror`")
                             .formatted(value.utf8()));
         }
     }

@@ -26,7 +26,7 @@ class ToEtcdAndBackTest {
     private static final int LEASES = 20;
 
     /** The keys are written at revisions up to here, and changed behind it. */
-    private static final long FILLED = 1 + KEYS / AT_ONCE;
+    private static final long FILLED = 1L + KEYS / AT_ONCE;
 
     private static final String CHEAP = "--bcrypt-cost=4";
 
