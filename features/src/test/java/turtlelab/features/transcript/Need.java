@@ -18,6 +18,8 @@ enum Need {
     MACHINES,
     /** A build within the build that plays the page. */
     MAVEN,
+    /** The real one. */
+    ETCD,
     PATRONI;
 
     /** The system property with those that are played because somebody asks for them. */
@@ -34,6 +36,7 @@ enum Need {
     Optional<String> lacking(Map<String, String> environment) {
         return switch (this) {
             case ROOT -> Drivers.lacking(NetnsDriver.NAME, environment);
+            case ETCD -> Tools.lacking(environment, "etcd");
             case PATRONI -> Tools.lacking(environment, "patroni");
             case DOCKER, MACHINES, MAVEN ->
                     List.of(System.getProperty(ASKED, "").split("\\W+")).contains(toString())

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
+import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltFile;
 import turtlelab.node.storage.ImageFormat;
 import turtlelab.node.storage.ImageSink;
@@ -46,8 +47,10 @@ public final class SnapshotFile implements Closeable {
     public static SnapshotFile open(Path path, Checksum checksum) throws IOException {
         var channel = channel(path);
         try {
-            return new SnapshotFile(
-                    path, channel, form(new Source(channel, channel.size()), checksum));
+            var source = new Source(channel, channel.size());
+            var isImage = isImage(source.bytes(0, ForeignFile.FRONT));
+            return checksum.checkDuring(
+                    source, () -> new SnapshotFile(path, channel, form(source, isImage)));
         } catch (IOException e) {
             channel.close();
             throw refusal(path, e);
@@ -97,17 +100,15 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    private static Form form(Source source, Checksum checksum) throws IOException {
-        var front = source.bytes(0, ForeignFile.FRONT);
-        var isImage = ImageFormat.beginsWith(front);
-        if (!isImage && !BoltFile.beginsWith(front)) {
+    /** Else it is a database, or refused. */
+    private static boolean isImage(Bytes front) throws IOException {
+        if (!ImageFormat.beginsWith(front) && !BoltFile.beginsWith(front)) {
             throw new IOException(ForeignFile.what(front));
         }
-        if (source.hasChecksum()) {
-            checksum.check(source);
-        } else {
-            checksum.checkMissing();
-        }
+        return ImageFormat.beginsWith(front);
+    }
+
+    private static Form form(Source source, boolean isImage) throws IOException {
         return isImage
                 ? new ImageForm(source)
                 : new DatabaseForm(BoltFile.open(source.channel()), !source.hasChecksum());

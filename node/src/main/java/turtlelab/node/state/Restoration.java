@@ -6,6 +6,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.state.alarm.Alarms;
 import turtlelab.node.state.kv.KvStore;
+import turtlelab.node.state.kv.KvTables;
 import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
@@ -21,6 +22,8 @@ public final class Restoration implements ImageSink {
 
     private final Storage storage;
     private @Nullable Table table;
+    private String name = "";
+    private long revision = KvStore.FIRST_REVISION;
 
     /** Into an empty storage, which stays the caller's. */
     public Restoration(Storage storage) {
@@ -32,6 +35,7 @@ public final class Restoration implements ImageSink {
 
     @Override
     public void table(String name) {
+        this.name = name;
         table = OF_MEMBERS.contains(name) ? null : storage.table(name);
     }
 
@@ -39,6 +43,7 @@ public final class Restoration implements ImageSink {
     public void entry(Bytes key, Bytes value) {
         if (table != null) {
             table.put(key, value);
+            revision = Math.max(revision, KvTables.revisionIn(name, key, value));
         }
         if (storage.uncommittedBytes() > HeapShares.UNCOMMITTED) {
             storage.commit(Mark.ORIGIN);
@@ -54,12 +59,11 @@ public final class Restoration implements ImageSink {
      * @return the revision that the new cluster begins with
      */
     public long finish(Mark mark, long skipped, boolean compacted) {
-        var kv = KvStore.open(storage);
-        if (skipped > 0 || compacted) {
-            kv.skip(skipped, compacted);
+        if (skipped > 0 || compacted) { // opening the store reads all of it once more
+            KvStore.open(storage).skip(skipped, compacted);
         }
         storage.commit(mark);
         storage.sync();
-        return kv.revision();
+        return revision + skipped;
     }
 }

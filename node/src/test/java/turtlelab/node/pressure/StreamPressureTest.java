@@ -219,7 +219,7 @@ final class StreamPressureTest {
                 .isEqualTo(Arrays.copyOfRange(bytes, content.length, bytes.length));
     }
 
-    /** As etcd 3.4.23 frames it; only what is in the blobs is another thing. */
+    /** As etcd 3.4.23 frames it. */
     @Test
     void theGatewayTellsASnapshotInLinesThatCountDownToItsChecksum() throws Exception {
         put(KEY, 100_000);
