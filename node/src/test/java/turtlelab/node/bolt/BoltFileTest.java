@@ -94,17 +94,17 @@ class BoltFileTest {
     void aFileThatWasCutSaysHowMuchIsMissing() throws IOException {
         var file = usual();
         assertRefused(
-                ByteBuffer.wrap(Arrays.copyOf(file.array(), 9000)),
+                ByteBuffer.wrap(Arrays.copyOf(bytes(file), 9000)),
                 "ends after 9000 of " + file.capacity() + " bytes");
     }
 
     @Test
     void aWriterThatIsAtWorkIsNoticed() throws IOException {
-        var path = Files.write(folder.resolve("db"), usual().array());
+        var path = Files.write(folder.resolve("db"), bytes(usual()));
         try (var channel = FileChannel.open(path)) {
             var file = BoltFile.open(channel);
             assertThat(file.hasChanged()).isFalse();
-            Files.write(path, written(content(1, 8, _ -> 0)).array());
+            Files.write(path, bytes(written(content(1, 8, _ -> 0))));
             assertThat(file.hasChanged()).isTrue();
         }
     }
@@ -141,6 +141,12 @@ class BoltFileTest {
         return file;
     }
 
+    private static byte[] bytes(ByteBuffer file) {
+        var bytes = new byte[file.capacity()];
+        file.get(0, bytes);
+        return bytes;
+    }
+
     /** Where they begin. */
     private static List<Integer> branches(ByteBuffer file) {
         return IntStream.iterate(0, at -> at < file.capacity(), at -> at + Page.SIZE)
@@ -154,7 +160,7 @@ class BoltFileTest {
 
     private List<Bytes> read(ByteBuffer file) throws IOException {
         var told = new Told(new ArrayList<>());
-        try (var channel = FileChannel.open(Files.write(folder.resolve("db"), file.array()))) {
+        try (var channel = FileChannel.open(Files.write(folder.resolve("db"), bytes(file)))) {
             BoltFile.open(channel).read(told);
         }
         return told.all();

@@ -2,6 +2,7 @@ package turtlelab.node.snapshot;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -31,7 +32,7 @@ public final class Saved {
         State.open(storage); // makes the tables that a restored storage lacks
         var bytes = new ByteArrayOutputStream();
         try (var image = storage.image(new Mark(77, 9, Bytes.EMPTY))) {
-            SnapshotExport.send(image, (piece, _) -> bytes.write(piece.array(), 0, piece.limit()));
+            SnapshotExport.send(image, (piece, _) -> Channels.newChannel(bytes).write(piece));
         }
         return bytes.toByteArray();
     }
