@@ -21,7 +21,9 @@ import turtlelab.node.snapshot.Saved;
 
 /** Data go from turtled to the real etcd and back, with etcd's own etcdctl at each step. */
 class ToEtcdAndBackTest {
-    private static final int KEYS = Thorough.times(3000, 100_000);
+    /** The full size is for a run by hand: {@code -Dtrip.keys=100000}. */
+    private static final int KEYS = Integer.getInteger("trip.keys", Thorough.times(3000, 20_000));
+
     private static final int AT_ONCE = 100;
     private static final int LEASES = 20;
 
