@@ -66,7 +66,7 @@ public final class AwaitHealthy {
             if (deadline.isOver()) {
                 throw late(look);
             }
-            lab.time().pause(pause(Duration.ofNanos(lab.time().nanos() - start)));
+            lab.time().pause(pause(lab.time().since(start), lab.driver().keepsAddresses()));
         }
         for (var node : awaited) {
             awaitRelay(node);
@@ -88,9 +88,13 @@ public final class AwaitHealthy {
         }
     }
 
-    /** A look costs machines what their daemons need to start: half of the time is left to them. */
-    static Duration pause(Duration look) {
-        if (look.compareTo(SHORTEST) < 0) {
+    /**
+     * A look over ssh takes processor time from starting daemons, so machines get a pause of the
+     * same length. Elsewhere a look is long only because a node held its answer until it had a
+     * leader.
+     */
+    static Duration pause(Duration look, boolean atMachines) {
+        if (!atMachines || look.compareTo(SHORTEST) < 0) {
             return SHORTEST;
         }
         return look.compareTo(LONGEST) > 0 ? LONGEST : look;

@@ -132,9 +132,14 @@ class StartTest {
 
     @Test
     void lookingLeavesHalfOfTheTimeToMachinesThatAreSlow() {
-        assertThat(AwaitHealthy.pause(Duration.ofMillis(7))).isEqualTo(Duration.ofMillis(100));
-        assertThat(AwaitHealthy.pause(Duration.ofSeconds(1))).isEqualTo(Duration.ofSeconds(1));
-        assertThat(AwaitHealthy.pause(Duration.ofMinutes(1))).isEqualTo(Duration.ofSeconds(2));
+        assertThat(AwaitHealthy.pause(Duration.ofMillis(7), true)).hasMillis(100);
+        assertThat(AwaitHealthy.pause(Duration.ofSeconds(1), true)).hasSeconds(1);
+        assertThat(AwaitHealthy.pause(Duration.ofMinutes(1), true)).hasSeconds(2);
+    }
+
+    @Test
+    void aSlowAnswerOfALocalNodeDoesNotDelayTheNextLook() {
+        assertThat(AwaitHealthy.pause(Duration.ofSeconds(2), false)).hasMillis(100);
     }
 
     @Test
