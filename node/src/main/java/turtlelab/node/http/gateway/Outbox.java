@@ -19,8 +19,7 @@ final class Outbox<A> implements Caller<A> {
 
     /** What the writer has to do next. */
     sealed interface Next<A> {
-        /** Write it; {@code last} for now: nothing else waits. */
-        record Answer<A>(A answer, boolean last) implements Next<A> {}
+        record Answer<A>(A answer) implements Next<A> {}
 
         record End<A>() implements Next<A> {}
 
@@ -51,7 +50,7 @@ final class Outbox<A> implements Caller<A> {
         lock.lock();
         try {
             waitingBytes += size.applyAsInt(answer);
-            put(new Next.Answer<>(answer, true));
+            put(new Next.Answer<>(answer));
         } finally {
             lock.unlock();
         }
@@ -99,9 +98,8 @@ final class Outbox<A> implements Caller<A> {
             if (next == null) {
                 return new Next.Silence<>();
             }
-            if (next instanceof Next.Answer<A>(var answer, _)) {
+            if (next instanceof Next.Answer<A>(var answer)) {
                 waitingBytes -= size.applyAsInt(answer);
-                return new Next.Answer<>(answer, waiting.isEmpty());
             }
             return next;
         } finally {

@@ -118,10 +118,9 @@ final class StreamCall<Q extends Message, A> {
     /** Writes what comes next; false after the end. */
     private boolean writeNext(Writing<Q, A> writing) throws IOException, InterruptedException {
         return switch (writing.outbox.take(LOOK)) {
-            case Outbox.Next.Answer<A>(var answer, var last) -> {
+            case Outbox.Next.Answer<A>(var answer) -> {
                 var message = rpc.readable().apply(answer);
-                writing.answers.write(
-                        isUnary ? JsonAnswer.of(message) : JsonAnswer.line(message), last);
+                writing.answers.write(isUnary ? JsonAnswer.of(message) : JsonAnswer.line(message));
                 yield true;
             }
             case Outbox.Next.Failure<A>(var error) -> {

@@ -40,7 +40,7 @@ final class StreamRoute<Q extends Message, A> {
         }
 
         @Override
-        public void write(String json, boolean last) throws IOException {
+        public void write(String json) throws IOException {
             if (!http.res().isCommitted()) {
                 http.header("Grpc-Metadata-Content-Type", "application/grpc");
             }

@@ -5,12 +5,8 @@ import java.io.IOException;
 /** Where the answers of a call are written, in JSON. Used by the call's one writing thread. */
 public interface Answers {
 
-    /**
-     * Writes an answer.
-     *
-     * @param last whether nothing else waits for now, so that what was written is to leave
-     */
-    void write(String json, boolean last) throws IOException, InterruptedException;
+    /** Writes an answer, and sends it at once. */
+    void write(String json) throws IOException, InterruptedException;
 
     /** Writes why the call has failed, its last answer. */
     void fail(int httpStatus, String json) throws IOException, InterruptedException;

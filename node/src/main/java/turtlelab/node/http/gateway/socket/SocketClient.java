@@ -94,7 +94,7 @@ public final class SocketClient implements Session.Listener, Answers {
     }
 
     @Override
-    public void write(String json, boolean last) throws IOException, InterruptedException {
+    public void write(String json) throws IOException, InterruptedException {
         session().setIdleTimeout(Duration.ZERO); // what has begun may last
         send(json);
     }
