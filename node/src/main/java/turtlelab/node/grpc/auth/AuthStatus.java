@@ -2,7 +2,7 @@ package turtlelab.node.grpc.auth;
 
 import static turtlelab.node.grpc.newer.NewerCall.field;
 
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DynamicMessage;
 import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
@@ -18,8 +18,8 @@ public final class AuthStatus {
                     AuthGrpc.SERVICE_NAME,
                     "AuthStatus",
                     List.of(
-                            field("enabled", 2, Type.TYPE_BOOL),
-                            field("authRevision", 3, Type.TYPE_UINT64)));
+                            field("enabled", 2, FieldDescriptorProto.Type.TYPE_BOOL),
+                            field("authRevision", 3, FieldDescriptorProto.Type.TYPE_UINT64)));
 
     private AuthStatus() {}
 

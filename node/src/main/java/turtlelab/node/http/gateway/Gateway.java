@@ -145,7 +145,7 @@ public final class Gateway {
             case Reply.Ok<A>(var message, var held) -> {
                 try (held) {
                     if (isRoomForText(message, held)) {
-                        answers.write(JsonAnswer.of(message), true);
+                        answers.write(JsonAnswer.of(message));
                     } else {
                         var full = EtcdError.ANSWER_TOO_LARGE;
                         fail(answers, full.code(), full.text());
