@@ -10,6 +10,7 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ServerCalls;
 import io.grpc.stub.StreamObserver;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -19,7 +20,9 @@ record GrpcStandIn(Server server) implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 
     static GrpcStandIn start() throws IOException {
-        var builder = NettyServerBuilder.forAddress(new InetSocketAddress(HOST, 0));
+        var builder =
+                NettyServerBuilder.forAddress(
+                        new InetSocketAddress(InetAddress.ofLiteral(HOST), 0));
         return new GrpcStandIn(builder.fallbackHandlerRegistry(new AnyCall()).build().start());
     }
 

@@ -3,8 +3,8 @@ package turtlelab.node.grpc.lease;
 import static turtlelab.node.grpc.newer.NewerCall.field;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Label;
-import com.google.protobuf.DescriptorProtos.FieldDescriptorProto.Type;
 import com.google.protobuf.DynamicMessage;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
@@ -19,12 +19,12 @@ public final class LeaseListing {
                     LeaseGrpc.SERVICE_NAME,
                     "LeaseLeases",
                     List.of(
-                            field("leases", 2, Type.TYPE_MESSAGE)
+                            field("leases", 2, FieldDescriptorProto.Type.TYPE_MESSAGE)
                                     .setTypeName("LeaseStatus")
                                     .setLabel(Label.LABEL_REPEATED)),
                     DescriptorProto.newBuilder()
                             .setName("LeaseStatus")
-                            .addField(field("ID", 1, Type.TYPE_INT64)));
+                            .addField(field("ID", 1, FieldDescriptorProto.Type.TYPE_INT64)));
 
     private LeaseListing() {}
 
