@@ -175,7 +175,8 @@ public final class Labctl implements Session.Source {
 
     private CommandLine commandLine(List<Class<?>> verbs) {
         var line = new CommandLine(this);
-        verbs.forEach(line::addSubcommand);
+        // Only in a CommandLine of its own does a verb get its modelTransformer applied.
+        verbs.forEach(verb -> line.addSubcommand(new CommandLine(verb)));
         var streams = session.streams();
         line.setOut(TextWriter.on(streams.out()));
         line.setErr(TextWriter.on(streams.err()));
