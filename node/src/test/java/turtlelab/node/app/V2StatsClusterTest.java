@@ -66,7 +66,7 @@ final class V2StatsClusterTest {
         leader.answer("/v2/keys/none");
         leader.answer("/v2/keys/?recursive=true");
         assertThat(leader.answer("/metrics"))
-                .contains("etcd_debugging_store_writes_total{action=\"set\"} " + WRITES + ".0\n")
+                .contains("etcd_debugging_store_writes_total{action=\"set\"} " + WRITES + "\n")
                 .contains("etcd_debugging_store_reads_total{action=\"get\"} 1\n")
                 .contains("etcd_debugging_store_reads_total{action=\"getRecursive\"} 1\n")
                 .contains("etcd_debugging_store_reads_failed_total{action=\"get\"} 1\n")

@@ -48,7 +48,11 @@ class HttpFramingTest {
             assertThat(event(stream)).contains("\"created\":true");
             for (var value : new String[] {"bmV3dA==", "YWFh".repeat(100_000), "ZWZ0"}) {
                 http.send("POST", "/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}");
-                assertThat(chunk(stream)).as("one chunk").contains(value).endsWith("\n");
+                var chunk = chunk(stream);
+                assertThat(chunk.strip()).as("one chunk").contains(value).endsWith("}]}}");
+                if (!chunk.endsWith("\n")) { // etcd sends that of a large event by itself
+                    assertThat(chunk(stream)).isEqualTo("\n");
+                }
             }
         }
     }

@@ -74,7 +74,7 @@ public final class RealEtcd implements Server {
                         .redirectOutput(dataDir.resolve("log").toFile())
                         .start();
         var etcd = new RealEtcd(process, new InetSocketAddress(HOST, port));
-        etcd.awaitIndex();
+        etcd.awaitIndex(dataDir.resolve("log"));
         return etcd;
     }
 
@@ -84,7 +84,7 @@ public final class RealEtcd implements Server {
     }
 
     /** Its own start takes three indexes: the member, its name, the cluster version. */
-    private void awaitIndex() throws IOException, InterruptedException {
+    private void awaitIndex(Path log) throws IOException, InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         var keys = HttpRequest.newBuilder(URI.create(url() + "/v2/keys/")).GET().build();
         while (System.nanoTime() < deadline) {
@@ -95,7 +95,7 @@ public final class RealEtcd implements Server {
                 }
             } catch (IOException e) {
                 if (!process.isAlive()) {
-                    throw e;
+                    throw new IOException("etcd has ended:\n" + Files.readString(log), e);
                 }
             }
             process.waitFor(50, TimeUnit.MILLISECONDS);

@@ -3,6 +3,7 @@ package turtlelab.node.front.http;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BooleanSupplier;
 import org.eclipse.jetty.http.HttpGenerator;
 import org.eclipse.jetty.http.HttpVersion;
 import org.eclipse.jetty.http.MetaData;
@@ -27,11 +28,18 @@ final class GoFraming extends HttpGenerator {
     private static final byte[] LINE_END = {'\r', '\n'};
     private static final int MINOR_VERSION = "HTTP/1.".length();
 
+    /** Jetty gives a request that it could not read the version 1.0; Go refuses it in HTTP/1.1. */
+    private final BooleanSupplier isUnreadable;
+
     /** The coming write ends in the data of a chunk. */
     private boolean isLineEndDue;
 
     /** The last chunk has its line end, which Jetty does not know. */
     private boolean isLineEndSent;
+
+    private GoFraming(BooleanSupplier isUnreadable) {
+        this.isUnreadable = isUnreadable;
+    }
 
     /** Makes connections that frame so; their end point must write by {@link #completed}. */
     static final class Connections extends HttpConnectionFactory {
@@ -45,7 +53,7 @@ final class GoFraming extends HttpGenerator {
                     new HttpConnection(getHttpConfiguration(), connector, endPoint) {
                         @Override
                         protected HttpGenerator newHttpGenerator() {
-                            return new GoFraming();
+                            return new GoFraming(() -> getParser().isTerminated());
                         }
                     };
             connection.setTransferEncodingChunkMaxLength(getTransferEncodingChunkMaxLength());
@@ -87,7 +95,7 @@ final class GoFraming extends HttpGenerator {
         if (next != Result.FLUSH) {
             return next;
         }
-        if (isOld && head != null) {
+        if (isOld && head != null && !isUnreadable.getAsBoolean()) {
             head.put(head.position() + MINOR_VERSION, (byte) '0');
         }
         if (isLineEndSent && chunkSize != null) {

@@ -13,7 +13,6 @@ final class WaitingClient implements AutoCloseable {
 
     private final Socket socket = new Socket();
     private final InputStream in;
-    private boolean inBody;
 
     private WaitingClient(RawHttp server, String target) throws IOException {
         socket.connect(server.server(), PATIENCE_MILLIS);
@@ -38,15 +37,9 @@ final class WaitingClient implements AutoCloseable {
 
     /** The next chunk; empty at the end of the answer. */
     String chunk() throws IOException {
-        if (inBody) {
-            line(); // Jetty ends a chunk only when the next one begins.
-        }
-        int size = Integer.parseInt(line(), 16);
-        inBody = size > 0;
-        if (!inBody) {
-            line();
-        }
-        return new String(in.readNBytes(size), StandardCharsets.UTF_8);
+        var data = in.readNBytes(Integer.parseInt(line(), 16));
+        line();
+        return new String(data, StandardCharsets.UTF_8);
     }
 
     /** Whether nothing at all comes for a while; what came instead is lost. */
