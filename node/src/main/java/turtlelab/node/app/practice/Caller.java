@@ -16,10 +16,7 @@ import turtlelab.node.grpc.practice.Practice;
  */
 public final class Caller {
     private static final Duration GRPC = Duration.ofSeconds(30);
-
-    /** Enough for the methods of each kind of call to be compiled, which the cache records. */
-    private static final int FEW_GRPC_CALLS = 3_000;
-
+    private static final int FEW_GRPC_CALLS = 100;
     private static final int GRPC_CALLS = 30_000;
     private static final Duration HTTP = Duration.ofSeconds(60);
     private static final int HTTP_REQUESTS = 24_000;
@@ -31,7 +28,7 @@ public final class Caller {
     public enum Part {
         /** Until the first node is healthy. */
         HEALTH,
-        /** Everything once, and the common gRPC calls some hundred times. */
+        /** Everything, once. */
         EACH,
         /** Everything, and often what clients ask often. */
         OFTEN

@@ -1,9 +1,13 @@
 package turtlelab.node.grpc.practice;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
-import io.etcd.jetcd.api.WatchGrpc;
+import io.etcd.jetcd.api.KVGrpc;
+import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
+import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
@@ -15,12 +19,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Asks nodes a bounded number of things, many at a time, and watches what they change. Answers are
+ * Asks nodes a bounded number of things, many at a time: puts, and both kinds of reads. Answers are
  * not looked at; what counts is that the nodes had to give them.
  */
 public final class Practice {
     private static final int AT_ONCE = 64;
-    private static final int WATCHES = 100;
+    private static final int KEYS = 1_000;
+    private static final ByteString VALUE = ByteString.copyFromUtf8("turtle..".repeat(32));
 
     private final List<ManagedChannel> channels;
     private final int requests;
@@ -42,10 +47,9 @@ public final class Practice {
         var channels =
                 clients.stream()
                         .map(address -> NettyChannelBuilder.forAddress(address).usePlaintext())
-                        .map(builder -> builder.directExecutor().build())
+                        .map(NettyChannelBuilder::build)
                         .toList();
         try {
-            channels.forEach(Practice::watch);
             var practice = new Practice(channels, requests);
             for (int i = 0; i < AT_ONCE; i++) {
                 practice.next();
@@ -62,35 +66,42 @@ public final class Practice {
             rows.countDown();
             return;
         }
-        ask(channels.get(n % channels.size()), Exercise.number(n));
-    }
-
-    private <Q extends MessageLite, A> void ask(ManagedChannel channel, Exercise<Q, A> exercise) {
-        var call = channel.newCall(exercise.method(), CallOptions.DEFAULT);
-        ClientCalls.asyncUnaryCall(call, exercise.request(), new Listener<>(this::next));
-    }
-
-    private static void watch(ManagedChannel channel) {
-        var call = channel.newCall(WatchGrpc.getWatchMethod(), CallOptions.DEFAULT);
-        var requests = ClientCalls.asyncBidiStreamingCall(call, new Listener<>(() -> {}));
-        for (int n = 0; n < WATCHES; n++) {
-            requests.onNext(Exercise.watch(n));
+        var key = ByteString.copyFromUtf8("practice/" + n % KEYS);
+        switch (n % 4) {
+            case 0 -> ask(n, KVGrpc.getRangeMethod(), range(key, false));
+            case 1 -> ask(n, KVGrpc.getRangeMethod(), range(key, true));
+            default ->
+                    ask(
+                            n,
+                            KVGrpc.getPutMethod(),
+                            PutRequest.newBuilder().setKey(key).setValue(VALUE).build());
         }
     }
 
-    /** Waits for the end of a call, good or bad. */
-    private record Listener<A>(Runnable atEnd) implements StreamObserver<A> {
+    private static RangeRequest range(ByteString key, boolean serializable) {
+        return RangeRequest.newBuilder().setKey(key).setSerializable(serializable).build();
+    }
+
+    private <Q extends MessageLite, A extends MessageLite> void ask(
+            int n, MethodDescriptor<Q, A> method, Q request) {
+        var channel = channels.get(n % channels.size());
+        var call = channel.newCall(method, CallOptions.DEFAULT);
+        ClientCalls.asyncUnaryCall(call, request, new ThenNext<>());
+    }
+
+    /** Asks the next thing once this one is answered, well or badly. */
+    private final class ThenNext<A> implements StreamObserver<A> {
         @Override
         public void onNext(A answer) {}
 
         @Override
         public void onError(Throwable failure) {
-            atEnd.run();
+            next();
         }
 
         @Override
         public void onCompleted() {
-            atEnd.run();
+            next();
         }
     }
 }
