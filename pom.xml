@@ -17,6 +17,7 @@
     <module>ctl</module>
     <module>drivers</module>
     <module>judge</module>
+    <module>classroom</module>
     <module>labctl</module>
     <module>features</module>
   </modules>
@@ -141,6 +142,11 @@
       <dependency>
         <groupId>org.turtlelab</groupId>
         <artifactId>judge</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.turtlelab</groupId>
+        <artifactId>classroom</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

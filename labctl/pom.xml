@@ -27,6 +27,10 @@
     </dependency>
     <dependency>
       <groupId>org.turtlelab</groupId>
+      <artifactId>classroom</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
       <artifactId>join</artifactId>
     </dependency>
     <dependency>

@@ -15,6 +15,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 import turtlelab.join.srv.OwnNameServer;
 import turtlelab.join.tls.TlsFiles;
+import turtlelab.labctl.cli.open.Caller;
 import turtlelab.labctl.cli.open.ClientVariables;
 import turtlelab.labctl.cli.open.Complaint;
 import turtlelab.labctl.cli.open.ExitCodes;
@@ -40,7 +41,7 @@ import turtlelab.labctl.render.TextWriter;
             "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race,"
                     + " 7 check failed, 8 nothing proved."
         })
-public final class Labctl implements Session.Source {
+public final class Labctl implements Session.Source, Caller {
 
     private static final String NAME_SERVER = "TURTLE_DNS_SERVER";
     private static final int HELP_WIDTH = 80;
@@ -116,6 +117,11 @@ public final class Labctl implements Session.Source {
     @Override
     public Session session() {
         return session;
+    }
+
+    @Override
+    public int call(Session other, List<String> words) {
+        return new Labctl(other).run(words.toArray(String[]::new));
     }
 
     /**

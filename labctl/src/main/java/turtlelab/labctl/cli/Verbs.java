@@ -21,6 +21,11 @@ import turtlelab.labctl.cli.install.UninstallCommand;
 import turtlelab.labctl.cli.join.JoinCommand;
 import turtlelab.labctl.cli.join.QuorumCommand;
 import turtlelab.labctl.cli.join.WhatIfCommand;
+import turtlelab.labctl.cli.view.ViewCommand;
+import turtlelab.labctl.cli.time.TimeCommand;
+import turtlelab.labctl.cli.lesson.LessonCommand;
+import turtlelab.labctl.cli.incident.IncidentCommand;
+import turtlelab.labctl.cli.room.RoomCommand;
 import turtlelab.labctl.cli.verb.AddCommand;
 import turtlelab.labctl.cli.verb.ConfigCommand;
 import turtlelab.labctl.cli.verb.DoctorCommand;
@@ -55,6 +60,11 @@ final class Verbs {
                     ResumeCommand.class,
                     FaultCommand.class,
                     CheckCommand.class,
+                    ViewCommand.class,
+                    TimeCommand.class,
+                    LessonCommand.class,
+                    IncidentCommand.class,
+                    RoomCommand.class,
                     CertsCommand.class,
                     ExecCommand.class,
                     LogsCommand.class,

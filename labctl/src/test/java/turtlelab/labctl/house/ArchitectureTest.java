@@ -13,6 +13,8 @@ class ArchitectureTest implements TopDown {
                     "turtlelab.labctl.",
                     List.of("rehearsal"),
                     List.of("cli"),
+                    List.of("lesson", "incident", "view"),
+                    List.of("motion"),
                     List.of("bench", "check", "compare", "doctor", "install", "quorum"),
                     List.of("dns", "discovery", "join", "auto"),
                     List.of("script", "warden"),

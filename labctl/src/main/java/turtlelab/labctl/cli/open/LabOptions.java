@@ -48,10 +48,19 @@ public final class LabOptions {
 
     /** This run of labctl. */
     public Session session() {
+        return ((Session.Source) root()).session();
+    }
+
+    /** The way to other verbs. */
+    public Caller caller() {
+        return (Caller) root();
+    }
+
+    private Object root() {
         if (verb == null) {
             throw new IllegalStateException("used outside of a command line");
         }
-        return ((Session.Source) verb.root().userObject()).session();
+        return verb.root().userObject();
     }
 
     /**
@@ -201,7 +210,8 @@ public final class LabOptions {
         return new LiveLab(lab, folder, opened, session.surroundings());
     }
 
-    private LabFolder folder() {
+    /** The folder of the lab, raised or not. */
+    public LabFolder folder() {
         return place().folder();
     }
 

@@ -1,0 +1,28 @@
+package turtlelab.classroom.house;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import turtlelab.join.house.Layers;
+import turtlelab.join.house.TopDown;
+
+/** Who may use whom in the classroom. */
+class ArchitectureTest implements TopDown {
+    private static final Layers LAYERS =
+            Layers.of(
+                    "turtlelab.classroom.",
+                    List.of("page", "room"),
+                    List.of("web", "lesson", "incident", "journal"),
+                    List.of("picture", "hand"),
+                    List.of("event"));
+
+    @Override
+    public Layers layers() {
+        return LAYERS;
+    }
+
+    @Test
+    void onlyPagesKnowTheirServer() {
+        LAYERS.only(List.of("page", "room", "web"), "io.javalin..", "org.eclipse.jetty..")
+                .check(LAYERS.classes());
+    }
+}

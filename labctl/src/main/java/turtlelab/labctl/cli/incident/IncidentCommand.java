@@ -1,0 +1,7 @@
+package turtlelab.labctl.cli.incident;
+
+import picocli.CommandLine.Command;
+
+/** {@code labctl incident}. */
+@Command(name = "incident")
+public final class IncidentCommand {}

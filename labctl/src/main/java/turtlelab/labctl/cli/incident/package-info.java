@@ -1,0 +1,5 @@
+/** The verb {@code incident}. */
+@NullMarked
+package turtlelab.labctl.cli.incident;
+
+import org.jspecify.annotations.NullMarked;

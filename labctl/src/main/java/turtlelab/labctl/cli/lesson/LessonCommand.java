@@ -1,0 +1,7 @@
+package turtlelab.labctl.cli.lesson;
+
+import picocli.CommandLine.Command;
+
+/** {@code labctl lesson}. */
+@Command(name = "lesson")
+public final class LessonCommand {}

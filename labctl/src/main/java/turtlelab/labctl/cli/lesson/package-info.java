@@ -1,0 +1,5 @@
+/** The verb {@code lesson}. */
+@NullMarked
+package turtlelab.labctl.cli.lesson;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,7 @@
+package turtlelab.labctl.cli.time;
+
+import picocli.CommandLine.Command;
+
+/** {@code labctl time}. */
+@Command(name = "time")
+public final class TimeCommand {}

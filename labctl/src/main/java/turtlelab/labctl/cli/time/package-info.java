@@ -1,0 +1,5 @@
+/** The verb {@code time}. */
+@NullMarked
+package turtlelab.labctl.cli.time;
+
+import org.jspecify.annotations.NullMarked;

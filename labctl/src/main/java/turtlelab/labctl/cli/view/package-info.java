@@ -1,0 +1,5 @@
+/** The verb {@code view}. */
+@NullMarked
+package turtlelab.labctl.cli.view;
+
+import org.jspecify.annotations.NullMarked;
