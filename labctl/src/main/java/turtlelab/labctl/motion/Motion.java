@@ -1,0 +1,26 @@
+package turtlelab.labctl.motion;
+
+import java.util.List;
+import java.util.function.Supplier;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Source;
+import turtlelab.labctl.lab.LiveLab;
+
+/** Roles, logs, messages and the clock of a lab, as sources of its picture. */
+public final class Motion {
+
+    private Motion() {}
+
+    /**
+     * Nothing is opened before one of them is followed.
+     *
+     * @param lab gives the lab as it is now
+     */
+    public static List<Source> sources(Supplier<LiveLab> lab) {
+        return List.of(
+                listener -> {
+                    var remark = lab.get().lab().engine() + " runs at full speed.";
+                    listener.accept(new Event.Clock(1, false, remark));
+                });
+    }
+}
