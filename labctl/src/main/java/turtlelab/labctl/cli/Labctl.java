@@ -3,6 +3,7 @@ package turtlelab.labctl.cli;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ParameterException;
@@ -130,15 +131,25 @@ public final class Labctl implements Session.Source, Caller {
      * @return the exit code
      */
     public int run(String... words) {
-        if (speaksEtcdctl()) {
-            return EtcdctlMain.run(List.of(words), setting(session.environment()));
-        }
         try {
+            if (speaksEtcdctl()) {
+                return Noting.run(
+                        session,
+                        Stream.concat(Stream.of(CtlCommand.NAME), Stream.of(words)).toList(),
+                        it -> new Labctl(it).etcdctl(List.of(words)));
+            }
             var seating = Seating.of(session, List.of(words));
-            return new Labctl(seating.session()).runSeated(seating.words().toArray(String[]::new));
+            return Noting.run(
+                    seating.session(),
+                    seating.words(),
+                    it -> new Labctl(it).runSeated(seating.words().toArray(String[]::new)));
         } catch (LabFailure e) { // no such seat, or the lab's record is damaged
             return failed(e);
         }
+    }
+
+    private int etcdctl(List<String> words) {
+        return EtcdctlMain.run(words, setting(session.environment()));
     }
 
     private int runSeated(String... words) {

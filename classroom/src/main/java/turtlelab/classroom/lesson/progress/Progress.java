@@ -1,0 +1,101 @@
+package turtlelab.classroom.lesson.progress;
+
+/**
+ * Where a learner is in the lesson that runs. Times are milliseconds of the wall clock.
+ *
+ * @param lesson its name
+ * @param minutes what its author gives the whole of it
+ * @param step from 1
+ * @param began when the lesson was started, or reset
+ * @param lastMet when a step was last met; else when the lesson began
+ * @param attempts checks in this lesson
+ * @param failedInARow checks that have failed since a step was last met
+ * @param hints how many were asked for in this lesson
+ */
+public record Progress(
+        String lesson,
+        int minutes,
+        int step,
+        int steps,
+        long began,
+        long lastMet,
+        int attempts,
+        int failedInARow,
+        int hints,
+        AtStep here) {
+
+    /**
+     * What is forgotten when the next step begins.
+     *
+     * @param chosen the number of the predicted answer; 0 while there is none
+     * @param warned whether {@code next} has said that the step is not met
+     */
+    public record AtStep(long began, boolean met, int hints, int chosen, boolean warned) {}
+
+    /** At the first step. */
+    public static Progress begin(String lesson, int minutes, int steps, long now) {
+        return new Progress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh(now));
+    }
+
+    private static AtStep fresh(long now) {
+        return new AtStep(now, false, 0, 0, false);
+    }
+
+    /** Whether this step is met; it stays so, whatever becomes of the cluster. */
+    public boolean met() {
+        return here.met();
+    }
+
+    public boolean isFinished() {
+        return met() && step == steps;
+    }
+
+    /** After a check that the learner has asked for. */
+    public Progress checked(boolean isMet, long now) {
+        int failed = isMet ? 0 : failedInARow + 1;
+        var counted =
+                new Progress(
+                        lesson,
+                        minutes,
+                        step,
+                        steps,
+                        began,
+                        lastMet,
+                        attempts + 1,
+                        failed,
+                        hints,
+                        here);
+        return isMet ? counted.metAt(now) : counted;
+    }
+
+    public Progress metAt(long now) {
+        var done = new AtStep(here.began(), true, here.hints(), here.chosen(), here.warned());
+        return met()
+                ? this
+                : new Progress(lesson, minutes, step, steps, began, now, attempts, 0, hints, done);
+    }
+
+    public Progress hinted() {
+        var more = new AtStep(here.began(), met(), here.hints() + 1, here.chosen(), here.warned());
+        return with(step, hints + 1, more);
+    }
+
+    public Progress predicted(int answer) {
+        var said = new AtStep(here.began(), met(), here.hints(), answer, here.warned());
+        return with(step, hints, said);
+    }
+
+    public Progress warned() {
+        return with(step, hints, new AtStep(here.began(), met(), here.hints(), here.chosen(), true));
+    }
+
+    /** At the step after this one. */
+    public Progress next(long now) {
+        return with(step + 1, hints, fresh(now));
+    }
+
+    private Progress with(int at, int used, AtStep there) {
+        return new Progress(
+                lesson, minutes, at, steps, began, lastMet, attempts, failedInARow, used, there);
+    }
+}

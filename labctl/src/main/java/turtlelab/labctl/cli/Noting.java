@@ -1,0 +1,56 @@
+package turtlelab.labctl.cli;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.ToIntFunction;
+import turtlelab.labctl.cli.open.Session;
+import turtlelab.labctl.fault.Book;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.commands.CommandLog;
+
+/** Runs a command, and notes it where a lesson or an incident wants to know. */
+final class Noting {
+    private static final String SECRET = "--(user|password|new-user-password|key)|-u";
+
+    private Noting() {}
+
+    static int run(Session session, List<String> words, ToIntFunction<Session> command) {
+        var folder = LabFolder.beside(named(words).orElseGet(session::labFile), session.seat());
+        if (words.isEmpty() || !CommandLog.isWanted(folder)) {
+            return command.applyAsInt(session);
+        }
+        long began = Book.now();
+        int exit = command.applyAsInt(session);
+        CommandLog.note(
+                folder, new CommandLog.Entry(began, Book.now() - began, discreet(words), exit));
+        return exit;
+    }
+
+    private static Optional<Path> named(List<String> words) {
+        int at = words.indexOf("--lab");
+        return (at >= 0 && at + 1 < words.size()
+                        ? Optional.of(words.get(at + 1))
+                        : words.stream()
+                                .filter(it -> it.startsWith("--lab="))
+                                .map(it -> it.substring("--lab=".length()))
+                                .findFirst())
+                .map(Path::of)
+                .map(it -> Files.isDirectory(it) ? it.resolve(LabFile.NAME) : it);
+    }
+
+    /** The words without passwords. */
+    static List<String> discreet(List<String> words) {
+        var told = new ArrayList<String>();
+        for (int i = 0; i < words.size(); i++) {
+            boolean follows = i > 0 && words.get(i - 1).matches(SECRET);
+            boolean ofUser = i > 1 && words.subList(0, i - 1).contains("user");
+            var word = words.get(i).replaceFirst("(?s)^(" + SECRET + ")=.*", "$1=…");
+            told.add(follows ? "…" : ofUser ? word.replaceFirst("(?s)^([^-][^:]*):.*", "$1") : word);
+        }
+        return told;
+    }
+}
