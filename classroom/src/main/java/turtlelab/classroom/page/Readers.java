@@ -1,0 +1,71 @@
+package turtlelab.classroom.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Locale;
+import java.util.Optional;
+import turtlelab.classroom.journal.Feed;
+import turtlelab.classroom.web.Refusal;
+
+/** The browsers that follow the feed as server-sent events, each at its own pace. */
+final class Readers {
+    static final int MOST = 32;
+
+    private final Feed feed;
+    private final InstantSource clock;
+    private int present;
+    private Instant lastLeft;
+
+    Readers(Feed feed, InstantSource clock) {
+        this.feed = feed;
+        this.clock = clock;
+        this.lastLeft = clock.instant();
+    }
+
+    /** Returns when the reader has gone, or has taken nothing for the site's patience. */
+    void serve(Context http) throws InterruptedException {
+        enter();
+        try {
+            http.contentType("text/event-stream");
+            follow(Optional.ofNullable(http.header("Last-Event-ID")), http.res().getOutputStream());
+        } catch (IOException _) {
+            // That is how every stream ends.
+        } finally {
+            leave();
+        }
+    }
+
+    synchronized Duration unread() {
+        return present > 0 ? Duration.ZERO : Duration.between(lastLeft, clock.instant());
+    }
+
+    private void follow(Optional<String> last, OutputStream out)
+            throws IOException, InterruptedException {
+        for (var after = last; ; ) {
+            var frame = feed.next(after);
+            var kind = frame.kind().name().toLowerCase(Locale.ROOT);
+            var text = "id: " + frame.id() + "\nevent: " + kind + "\ndata: " + frame.json();
+            out.write((text + "\n\n").getBytes(UTF_8));
+            out.flush();
+            after = Optional.of(frame.id());
+        }
+    }
+
+    private synchronized void enter() {
+        if (present == MOST) {
+            throw new Refusal(503, MOST + " pages show this lab already: close one of them.");
+        }
+        present++;
+    }
+
+    private synchronized void leave() {
+        present--;
+        lastLeft = clock.instant();
+    }
+}

@@ -1,0 +1,38 @@
+package turtlelab.classroom.web;
+
+import io.javalin.http.Context;
+import java.io.IOException;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** The files of one page and those that all share; no other resource is reached. */
+record PageFiles(String folder) {
+    private static final String ROOT = "/turtlelab/classroom";
+    private static final Pattern PATH =
+            Pattern.compile("/([a-z]+)/[a-z0-9/-]{1,80}\\.(html|css|js|svg)");
+    private static final Map<String, String> TYPES =
+            Map.of(
+                    "html", "text/html; charset=utf-8",
+                    "css", "text/css; charset=utf-8",
+                    "js", "text/javascript; charset=utf-8",
+                    "svg", "image/svg+xml");
+
+    void send(Context http) throws IOException {
+        var path = http.path().equals("/") ? "/" + folder + "/index.html" : http.path();
+        var parts = PATH.matcher(path);
+        if (!parts.matches() || !(parts.group(1).equals(folder) || parts.group(1).equals("web"))) {
+            throw missing();
+        }
+        try (var file = PageFiles.class.getResourceAsStream(ROOT + path)) {
+            if (file == null) {
+                throw missing();
+            }
+            http.contentType(TYPES.getOrDefault(parts.group(2), Policy.TEXT))
+                    .result(file.readAllBytes());
+        }
+    }
+
+    private static Refusal missing() {
+        return new Refusal(404, "There is nothing here; the page is at /.");
+    }
+}

@@ -1,0 +1,58 @@
+// @ts-check
+// How a page calls its server. The token leaves the address bar at once and lives for the tab.
+
+function keepToken() {
+  const given = new URLSearchParams(location.hash.slice(1)).get("token");
+  if (given === null) return false;
+  sessionStorage.setItem("token", given.replace(/\W/g, ""));
+  history.replaceState(null, "", location.pathname + location.search);
+  return true;
+}
+
+keepToken();
+// The address of a server that has started anew differs only behind "#", which loads nothing.
+addEventListener("hashchange", () => keepToken() && location.reload());
+
+/** The server has answered, and said no. */
+export class Refusal extends Error {}
+
+/**
+ * A GET.
+ * @param {string} path
+ * @param {{headers?: Record<string, string>, signal?: AbortSignal}} more
+ * @throws {Refusal} with the server's sentence
+ */
+export function read(path, more = {}) {
+  return call(path, more);
+}
+
+/**
+ * A POST of JSON, answered by JSON or by nothing.
+ * @param {string} path
+ * @param {object} body
+ * @throws {Refusal} with the server's sentence
+ */
+export async function change(path, body) {
+  const answer = await call(path, {
+    method: "POST",
+    headers: { "Content-Type": "application/json" },
+    body: JSON.stringify(body),
+    // Under "no-referrer" a browser may send the Origin "null", which counts as foreign.
+    referrerPolicy: "same-origin",
+  });
+  const text = await answer.text();
+  return text === "" ? undefined : JSON.parse(text);
+}
+
+/**
+ * @param {string} path
+ * @param {RequestInit} request
+ */
+async function call(path, request) {
+  const headers = new Headers(request.headers);
+  const token = sessionStorage.getItem("token");
+  if (token) headers.set("Authorization", `Bearer ${token}`);
+  const answer = await fetch(path, { ...request, headers });
+  if (!answer.ok) throw new Refusal(await answer.text());
+  return answer;
+}
