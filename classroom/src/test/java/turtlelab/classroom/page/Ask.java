@@ -1,0 +1,96 @@
+package turtlelab.classroom.page;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.net.URI;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** One request to a server of this test, written by hand: clients would not let us choose Host. */
+final class Ask {
+    private static final int PATIENCE_MILLIS = 30_000;
+
+    private final int port;
+    private final String line;
+    private final Map<String, String> headers = new LinkedHashMap<>();
+    private String body = "";
+
+    Ask(URI server, String method, String path) {
+        this.port = server.getPort();
+        this.line = method + " " + path + " HTTP/1.0";
+        headers.put("Host", server.getAuthority());
+    }
+
+    /** A change as the page asks for it. */
+    static Ask change(URI server, String path, String json) {
+        var ask = new Ask(server, "POST", path).withTokenOf(server);
+        ask.body = json;
+        return ask.with("Origin", "http://" + server.getAuthority())
+                .with("Content-Type", "application/json")
+                .with("Content-Length", String.valueOf(json.getBytes(UTF_8).length));
+    }
+
+    Ask withTokenOf(URI server) {
+        return with("Authorization", "Bearer " + server.getFragment().replace("token=", ""));
+    }
+
+    Ask with(String header, String value) {
+        headers.put(header, value);
+        return this;
+    }
+
+    Ask without(String header) {
+        headers.remove(header);
+        return this;
+    }
+
+    /** The whole answer. */
+    Answer answer() throws IOException {
+        try (var socket = send()) {
+            var parts = new String(socket.getInputStream().readAllBytes(), UTF_8);
+            var halves = parts.split("\r\n\r\n", 2);
+            return new Answer(halves[0], halves[1]);
+        }
+    }
+
+    /** The answer up to the end of its first server-sent event. */
+    static Answer beginning(Socket socket) throws IOException {
+        var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
+        return new Answer(paragraph(lines), paragraph(lines));
+    }
+
+    Answer beginning() throws IOException {
+        try (var socket = send()) {
+            return beginning(socket);
+        }
+    }
+
+    Socket send() throws IOException {
+        var text = new StringBuilder(line).append("\r\n");
+        headers.forEach((name, value) -> text.append(name + ": " + value + "\r\n"));
+        var socket = new Socket(InetAddress.getLoopbackAddress(), port);
+        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.getOutputStream().write((text + "\r\n" + body).getBytes(UTF_8));
+        return socket;
+    }
+
+    private static String paragraph(BufferedReader lines) throws IOException {
+        var text = new StringBuilder();
+        for (var line = lines.readLine(); line != null && !line.isEmpty(); ) {
+            text.append(line).append('\n');
+            line = lines.readLine();
+        }
+        return text.toString();
+    }
+
+    record Answer(String head, String body) {
+        int status() {
+            return Integer.parseInt(head.split(" ", -1)[1]);
+        }
+    }
+}
