@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.ConnectException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -73,6 +74,23 @@ public final class NodeClient {
 
     public String url() {
         return url;
+    }
+
+    /** The same with another limit. */
+    public NodeClient within(Duration other) {
+        return new NodeClient(http, url, other, login);
+    }
+
+    /** Its figures, as Prometheus reads them. */
+    public Answer<String> metrics() {
+        return ask(request("/metrics").GET(), response -> new Answer.Given<>(response.body()));
+    }
+
+    /** Calls the gateway for an answer that has no end. */
+    InputStream stream(String path, Map<String, ?> body) throws IOException, InterruptedException {
+        var request = post(path, body);
+        token().found().ifPresent(token -> request.header("Authorization", token));
+        return http.send(request.build(), BodyHandlers.ofInputStream()).body();
     }
 
     /**

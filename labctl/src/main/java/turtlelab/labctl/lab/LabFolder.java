@@ -163,6 +163,11 @@ public final class LabFolder {
         return path.resolve("certs");
     }
 
+    /** What a view has seen of the lab, until the lab is forgotten. */
+    public Path story() {
+        return kept().resolve("view.jsonl");
+    }
+
     private Path kept() {
         return path.resolve("kept");
     }

@@ -41,6 +41,11 @@ public record Terminal(boolean live, boolean colours, int width) {
         return new Terminal(err, colours, out || err ? columns(environment) : ANY_WIDTH);
     }
 
+    /** Whether results go to a terminal, and not into a file or a pipe. */
+    public static boolean isOutput(Streams streams) {
+        return streams.areOfProcess() && isTerminal(1);
+    }
+
     /** How to tell progress here. */
     public Progress progress(Streams streams) {
         return live ? new LiveProgress(streams.err(), width) : new PlainProgress(streams.err());

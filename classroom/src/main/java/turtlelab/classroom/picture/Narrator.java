@@ -1,0 +1,115 @@
+package turtlelab.classroom.picture;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Event.Condition;
+import turtlelab.classroom.event.Event.Moment;
+import turtlelab.classroom.event.Event.Topic;
+
+/** Says which changes of a picture belong on the time line, and in which words. */
+public record Narrator(Picture before) {
+    /** The moments of an event that is news. */
+    public List<Moment> of(Event event) {
+        var moments =
+                switch (event) {
+                    case Event.Node node -> node(node).stream();
+                    case Event.Role role -> role(role).stream();
+                    case Event.Members(var members) -> members(members);
+                    case Event.Faults(var faults) -> faults(faults);
+                    case Event.Clock clock when clock.rate() != before.rate() ->
+                            Stream.of(moment(Topic.CLOCK, pace(clock.rate())));
+                    default -> Stream.<Moment>empty();
+                };
+        return moments.toList();
+    }
+
+    /** How time runs at this rate. */
+    static String pace(double rate) {
+        if (rate == 0) {
+            return "time goes by hand";
+        }
+        return rate >= 1
+                ? "time runs at full speed"
+                : "time runs %d times slower".formatted(Math.round(1 / rate));
+    }
+
+    private Optional<Moment> node(Event.Node node) {
+        var was = before.node(node.name()).map(Event.Node::condition);
+        if (was.isEmpty() || was.get() == node.condition()) {
+            return Optional.empty();
+        }
+        var words =
+                switch (node.condition()) {
+                    case STOPPED -> "has stopped";
+                    case PAUSED -> "is paused";
+                    case UNKNOWN -> was.get() == Condition.STOPPED ? "starts" : "does not answer";
+                    case HEALTHY -> before.answers(node.name()) ? "" : "answers";
+                    case UNHEALTHY -> "cannot serve: " + node.reason();
+                };
+        return about(Topic.NODE, node.name(), words);
+    }
+
+    private Optional<Moment> role(Event.Role role) {
+        var was = before.lastRole(role.name());
+        if (was.filter(it -> it.role() == role.role() && it.term() == role.term()).isPresent()) {
+            return Optional.empty();
+        }
+        var words =
+                switch (role.role()) {
+                    case LEADER -> "leads in term " + role.term();
+                    case CANDIDATE -> "asks for votes in term " + role.term();
+                    case ASKING -> "asks whether it could win";
+                    case FOLLOWER, LEARNER ->
+                            was.filter(it -> it.role() == Event.Office.LEADER).isPresent()
+                                    ? "leads no more"
+                                    : "";
+                };
+        return about(Topic.ELECTION, role.name(), words);
+    }
+
+    private Stream<Moment> members(List<Event.Member> now) {
+        var then = before.members();
+        if (then.isEmpty() || now.isEmpty()) {
+            return Stream.empty(); // the first look at a lab, or the last
+        }
+        var gone =
+                then.stream()
+                        .filter(it -> same(now, it).isEmpty())
+                        .flatMap(it -> about(Topic.MEMBERS, it.name(), "is removed").stream());
+        var changed =
+                now.stream().flatMap(it -> about(Topic.MEMBERS, it.name(), change(it)).stream());
+        return Stream.concat(gone, changed);
+    }
+
+    private String change(Event.Member member) {
+        return same(before.members(), member)
+                .map(was -> was.learner() && !member.learner() ? "gets its vote" : "")
+                .orElse(member.learner() ? "is added as a learner" : "is added as a voter");
+    }
+
+    private static Optional<Event.Member> same(List<Event.Member> members, Event.Member one) {
+        return members.stream().filter(it -> it.id().equals(one.id())).findFirst();
+    }
+
+    private Stream<Moment> faults(List<Event.Fault> now) {
+        return Stream.concat(
+                only(before.faults(), now).map(it -> moment(Topic.FAULT, "healed: " + it.words())),
+                only(now, before.faults()).map(it -> moment(Topic.FAULT, "fault: " + it.words())));
+    }
+
+    private static Stream<Event.Fault> only(List<Event.Fault> these, List<Event.Fault> others) {
+        return these.stream().filter(it -> others.stream().noneMatch(o -> o.id() == it.id()));
+    }
+
+    private static Moment moment(Topic topic, String text) {
+        return new Moment(topic, Optional.empty(), text);
+    }
+
+    private static Optional<Moment> about(Topic topic, String name, String words) {
+        return words.isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Moment(topic, Optional.of(name), name + " " + words));
+    }
+}

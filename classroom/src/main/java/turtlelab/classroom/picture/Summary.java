@@ -1,0 +1,81 @@
+package turtlelab.classroom.picture;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import turtlelab.classroom.event.Event;
+import turtlelab.join.quorum.Voters;
+
+/** The one sentence, or two, that says what happens in a picture. */
+public record Summary(Picture picture) {
+    public String text() {
+        if (picture.nodes().isEmpty()) {
+            return "No lab is raised.";
+        }
+        var leaders = picture.holders(Event.Office.LEADER);
+        return switch (leaders.size()) {
+            case 0 -> leaderless();
+            case 1 -> led(leaders.getFirst());
+            default -> contested(leaders);
+        };
+    }
+
+    private String led(Event.Role leader) {
+        var named = Optional.of(leader.name());
+        long party =
+                picture.partakers().stream()
+                        .flatMap(name -> picture.role(name).stream())
+                        .filter(it -> it.leader().equals(named))
+                        .count();
+        var complaint =
+                picture.node(leader.name())
+                        .filter(it -> it.condition() == Event.Condition.UNHEALTHY)
+                        .map(it -> " But " + it.reason() + ".");
+        return "%s leads in term %d. %s%s"
+                .formatted(
+                        leader.name(),
+                        leader.term(),
+                        sums(party, "takes part", "take part"),
+                        complaint.orElse(""));
+    }
+
+    private static String contested(List<Event.Role> leaders) {
+        return leaders.stream()
+                .map(it -> "%s (term %d)".formatted(it.name(), it.term()))
+                .collect(Collectors.joining(" and ", "", " each say that they lead."));
+    }
+
+    private String leaderless() {
+        long answering = picture.voters().stream().filter(picture::answers).count();
+        if (answering < needed()) {
+            return "Nobody can write. " + sums(answering, "answers", "answer");
+        }
+        return "Nobody leads. "
+                + first(Event.Office.CANDIDATE)
+                        .map(it -> "%s asks for votes in term %d.".formatted(it.name(), it.term()))
+                        .or(() -> first(Event.Office.ASKING).map(Summary::asking))
+                        .orElse("The turtles wait until one loses its patience.");
+    }
+
+    private static String asking(Event.Role role) {
+        return role.name() + " asks whether it could win an election.";
+    }
+
+    private Optional<Event.Role> first(Event.Office office) {
+        return picture.holders(office).stream().findFirst();
+    }
+
+    private String sums(long count, String one, String many) {
+        return "%d of %d %s, %d %s needed."
+                .formatted(
+                        count,
+                        picture.voters().size(),
+                        count == 1 ? one : many,
+                        needed(),
+                        needed() == 1 ? "is" : "are");
+    }
+
+    private int needed() {
+        return Voters.quorum(picture.voters().size());
+    }
+}

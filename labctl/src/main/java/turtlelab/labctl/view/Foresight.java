@@ -1,0 +1,140 @@
+package turtlelab.labctl.view;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.hand.Deed;
+import turtlelab.classroom.picture.Picture;
+import turtlelab.join.quorum.QuorumGuard;
+import turtlelab.join.quorum.Verdict;
+import turtlelab.join.quorum.Voters;
+
+/**
+ * What a deed would do to the cluster in a picture, by the sums of the quorum guard. It asks no
+ * node, so it answers at once, also in slow motion.
+ */
+record Foresight(Picture picture) {
+    private static final Set<String> CUTS = Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
+
+    /** Whether writes would go on, why, and who would take no part. */
+    record Prospect(boolean safe, String sentence, List<String> without) {}
+
+    Prospect of(Deed deed) {
+        var said = deed.words();
+        var name = said.isEmpty() ? "" : said.getFirst();
+        return switch (deed.verb()) {
+            case KILL, PAUSE, ISOLATE -> losing(name);
+            case CUT -> cutting(name, said.getLast());
+            case REMOVE -> removing(name);
+            case ADD -> told(QuorumGuard.addLearner(voters(), learners()), "", List.of());
+            case START, RESUME -> harmless(name + " comes back with what it has, and catches up.");
+            case SLOW -> harmless(slowing(name));
+            case LEAD -> harmless(name + " catches up and leads in a new term. Writes wait for it.");
+            case HEAL, HEAL_ALL -> harmless("Who was left behind catches up with the leader.");
+            case PUT -> asking("It counts once a majority has it on disk.", name);
+            case GET -> asking("It is answered once a majority has confirmed the leader.", name);
+            default -> harmless("");
+        };
+    }
+
+    private Prospect losing(String name) {
+        var verdict = QuorumGuard.lose(voters(), picture.partakers().contains(name) ? 1 : 0);
+        return told(verdict, election(name, verdict), List.of(name));
+    }
+
+    private Prospect removing(String name) {
+        if (!picture.voters().contains(name)) {
+            return new Prospect(true, name + " has no vote: the quorum stays.", List.of(name));
+        }
+        var verdict = QuorumGuard.remove(voters(), picture.partakers().contains(name));
+        return told(verdict, election(name, verdict), List.of(name));
+    }
+
+    private Prospect cutting(String one, String other) {
+        int party =
+                picture.voters().stream()
+                        .filter(picture::answers)
+                        .mapToInt(it -> reached(it, new Event.Link(one, other)))
+                        .max()
+                        .orElse(0);
+        int quorum = voters().quorum();
+        var sentence =
+                "%s and %s would not hear each other. One turtle could gather %d, and it takes %d."
+                        .formatted(one, other, party, quorum);
+        var left =
+                picture.leader()
+                        .filter(it -> it.equals(one) || it.equals(other))
+                        .map(it -> it.equals(one) ? other : one);
+        return new Prospect(party >= quorum, sentence, left.stream().toList());
+    }
+
+    /** The voters who answer and have a whole link with this one, itself among them. */
+    private int reached(String from, Event.Link more) {
+        var cuts =
+                Stream.concat(
+                                Stream.of(more),
+                                picture.faults().stream()
+                                        .filter(it -> CUTS.contains(it.kind()))
+                                        .flatMap(it -> it.links().stream()))
+                        .toList();
+        return (int)
+                picture.voters().stream()
+                        .filter(picture::answers)
+                        .filter(to -> !cuts.contains(new Event.Link(from, to)))
+                        .filter(to -> !cuts.contains(new Event.Link(to, from)))
+                        .count();
+    }
+
+    private String slowing(String name) {
+        if (leads(name)) {
+            return name + " leads: every write would wait for its slow links.";
+        }
+        long others = picture.partakers().stream().filter(it -> !it.equals(name)).count();
+        return others >= voters().quorum()
+                ? "The others are a majority without %s: only its own clients would wait.".formatted(name)
+                : "The majority needs %s: every write would wait for it.".formatted(name);
+    }
+
+    private Prospect asking(String how, String name) {
+        return voters().hasQuorum() && picture.condition(name) == Event.Condition.HEALTHY
+                ? harmless(how)
+                : new Prospect(false, name + " cannot serve now: expect an error.", List.of());
+    }
+
+    private String election(String name, Verdict verdict) {
+        return leads(name) && verdict.allowed() ? " The others would elect a new leader." : "";
+    }
+
+    private boolean leads(String name) {
+        return picture.leader().filter(name::equals).isPresent();
+    }
+
+    private static Prospect told(Verdict verdict, String more, List<String> without) {
+        var advice =
+                switch (verdict) {
+                    case Verdict.Allowed(var _, var warning) ->
+                            warning.map(it -> " Warning: " + it + ".").orElse("");
+                    case Verdict.Refused(var _, var cure) -> " Instead: " + cure + ".";
+                };
+        return new Prospect(verdict.allowed(), verdict.arithmetic() + more + advice, without);
+    }
+
+    private static Prospect harmless(String sentence) {
+        return new Prospect(true, sentence, List.of());
+    }
+
+    private Voters voters() {
+        int unstarted =
+                (int)
+                        picture.members().stream()
+                                .filter(it -> !it.learner() && !it.started())
+                                .count();
+        return new Voters(
+                picture.voters().size() - unstarted, unstarted, picture.partakers().size());
+    }
+
+    private int learners() {
+        return (int) picture.members().stream().filter(Event.Member::learner).count();
+    }
+}

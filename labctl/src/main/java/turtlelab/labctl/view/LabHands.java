@@ -1,0 +1,115 @@
+package turtlelab.labctl.view;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import turtlelab.classroom.hand.Deed;
+import turtlelab.classroom.hand.Hands;
+import turtlelab.classroom.journal.Journal;
+import turtlelab.drivers.exec.LabFailure;
+
+/** Does deeds by the very commands that it shows for them. */
+public final class LabHands implements Hands {
+    private static final int REFUSED = 2;
+    private static final int AT_ONCE = 8;
+    private static final Duration TURN = Duration.ofSeconds(20);
+
+    /** A client may wait for a step of time, and a verb for a message: these wait for nobody. */
+    private static final Set<String> UNQUEUED = Set.of("ctl", "time");
+
+    private final Journal journal;
+    private final Function<String, String> endpoints;
+    private final Verbs verbs;
+    private final Semaphore hands = new Semaphore(AT_ONCE);
+    private final ReentrantLock turn = new ReentrantLock(true);
+
+    /** Runs labctl. */
+    public interface Verbs {
+        Ran run(List<String> words);
+    }
+
+    /** What a command has left: its exit code, and all that it has printed. */
+    public record Ran(int exitCode, String said) {}
+
+    /**
+     * Hands on the lab that this journal tells of.
+     *
+     * @param endpoints the client URL of a node by its name
+     */
+    public LabHands(Journal journal, Function<String, String> endpoints, Verbs verbs) {
+        this.journal = journal;
+        this.endpoints = endpoints;
+        this.verbs = verbs;
+    }
+
+    /** Whether a deed is under way. */
+    public boolean areBusy() {
+        return hands.availablePermits() < AT_ONCE;
+    }
+
+    @Override
+    public Forecast whatIf(Deed deed) {
+        var picture = journal.picture();
+        try {
+            var command = Wording.typed(new Wording(picture, endpoints).of(deed));
+            var prospect = new Foresight(picture).of(deed);
+            return new Forecast(command, prospect.safe(), prospect.sentence(), prospect.without());
+        } catch (LabFailure e) {
+            return new Forecast("", false, String.valueOf(e.getMessage()), List.of());
+        }
+    }
+
+    @Override
+    public Outcome perform(Deed deed, Optional<String> despite) throws InterruptedException {
+        if (!hands.tryAcquire()) {
+            return new Outcome("", Ending.FAILED, "too much is under way: wait for it to end");
+        }
+        try {
+            var words = new Wording(journal.picture(), endpoints).of(deed);
+            return UNQUEUED.contains(words.getFirst())
+                    ? run(words)
+                    : inTurn(words, despite);
+        } catch (LabFailure e) {
+            return new Outcome("", Ending.FAILED, String.valueOf(e.getMessage()));
+        } finally {
+            hands.release();
+        }
+    }
+
+    private Outcome inTurn(List<String> words, Optional<String> despite)
+            throws InterruptedException {
+        if (!turn.tryLock(TURN.toSeconds(), TimeUnit.SECONDS)) {
+            var why = "another command is still under way: try again when it has ended";
+            return new Outcome(Wording.typed(words), Ending.FAILED, why);
+        }
+        try {
+            var outcome = run(words);
+            // Consent is to one sentence: where the guard says another by now, it is asked anew.
+            return outcome.ending() == Ending.REFUSED && despite.equals(Optional.of(outcome.said()))
+                    ? run(Stream.concat(words.stream(), Stream.of("--force")).toList())
+                    : outcome;
+        } finally {
+            turn.unlock();
+        }
+    }
+
+    private Outcome run(List<String> words) {
+        var ran = verbs.run(words);
+        return new Outcome(Wording.typed(words), ending(words, ran), ran.said().strip());
+    }
+
+    /** Only a fault can be forced: whatever else is refused has simply failed. */
+    private static Ending ending(List<String> words, Ran ran) {
+        if (ran.exitCode() == 0) {
+            return Ending.DONE;
+        }
+        boolean canBeForced = words.getFirst().equals("fault") && ran.said().contains("--force");
+        return ran.exitCode() == REFUSED && canBeForced ? Ending.REFUSED : Ending.FAILED;
+    }
+}

@@ -1,0 +1,62 @@
+package turtlelab.labctl.view.source;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import turtlelab.classroom.event.Event;
+import turtlelab.join.base.Json;
+
+/** The calls of clients that a node has answered with an error, read from its metrics. */
+final class FailedCalls {
+    private static final Pattern COUNTER =
+            Pattern.compile("grpc_server_handled_total\\{(.*grpc_type=\"unary\".*)} (\\S+)");
+    private static final Pattern CODE = Pattern.compile("grpc_code=\"(\\w+)\"");
+    private static final Pattern METHOD = Pattern.compile("grpc_method=\"(\\w+)\"");
+
+    private final String node;
+    private Optional<Map<String, Long>> before = Optional.empty();
+
+    FailedCalls(String node) {
+        this.node = node;
+    }
+
+    /** Those since the page before; none for the first. */
+    List<Event.Moment> since(String page) {
+        var now = count(page);
+        var then = before.orElse(now);
+        before = Optional.of(now);
+        return now.keySet().stream()
+                .flatMap(it -> told(it, now.getOrDefault(it, 0L) - then.getOrDefault(it, 0L)))
+                .toList();
+    }
+
+    private Stream<Event.Moment> told(String call, long count) {
+        if (count <= 0) { // less after a restart
+            return Stream.empty();
+        }
+        var times = count == 1 ? "" : " (%d times)".formatted(count);
+        var text = "%s fails a %s%s".formatted(node, call, times);
+        return Stream.of(new Event.Moment(Event.Topic.CLIENT, Optional.of(node), text));
+    }
+
+    private static Map<String, Long> count(String page) {
+        var counts = new TreeMap<String, Long>();
+        for (var line : page.lines().map(COUNTER::matcher).filter(Matcher::matches).toList()) {
+            var code = label(CODE, line.group(1));
+            var method = label(METHOD, line.group(1));
+            if (!code.equals("OK") && !method.equals("Status")) { // we ask that ourselves
+                long count = (long) Json.read(line.group(2)).asDouble();
+                counts.merge(method + ": " + code, count, Long::sum);
+            }
+        }
+        return counts;
+    }
+
+    private static String label(Pattern label, String labels) {
+        return label.matcher(labels).results().findFirst().map(it -> it.group(1)).orElse("");
+    }
+}

@@ -1,0 +1,63 @@
+package turtlelab.labctl.view.source;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Source;
+import turtlelab.classroom.journal.Journal;
+import turtlelab.join.base.Clock;
+import turtlelab.labctl.lab.LiveLab;
+
+/** Tells a journal what goes on in a lab's folder, where labs may come and go. */
+public final class Lookout implements AutoCloseable {
+    private static final Duration PAUSE = Duration.ofMillis(100);
+
+    private final Supplier<Optional<LiveLab>> raised;
+    private final Journal journal;
+    private final Rounds rounds;
+    private Optional<LabWatcher> watcher = Optional.empty();
+
+    /**
+     * Begins at once.
+     *
+     * @param beside sources that need no lab
+     */
+    public Lookout(
+            Supplier<Optional<LiveLab>> raised, Journal journal, Clock time, List<Source> beside) {
+        this.raised = raised;
+        this.journal = journal;
+        rounds = new Rounds(time);
+        rounds.add("lab", this::look);
+        beside.forEach(source -> rounds.add(source, journal::tell));
+    }
+
+    private synchronized Duration look() {
+        var lab = raised.get();
+        if (lab.isEmpty()) {
+            stop();
+            journal.tell(new Event.Lab("", "", List.of()));
+            journal.tell(new Event.Members(List.of()));
+            journal.tell(new Event.Faults(List.of()));
+            journal.tell(new Event.Clock(1, false, ""));
+            return PAUSE;
+        }
+        if (watcher.isEmpty()) {
+            watcher = Optional.of(new LabWatcher(lab.get(), journal));
+        }
+        watcher.get().follow(lab.get());
+        return PAUSE;
+    }
+
+    private synchronized void stop() {
+        watcher.ifPresent(LabWatcher::close);
+        watcher = Optional.empty();
+    }
+
+    @Override
+    public void close() {
+        rounds.close();
+        stop();
+    }
+}

@@ -1,0 +1,96 @@
+package turtlelab.labctl.view.source;
+
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import turtlelab.classroom.event.Event;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.labctl.client.NodeStatus;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * Asks after one node. It never asks {@code /health}: that is a read by the quorum, and in etcd an
+ * entry of the log, so the picture would show itself.
+ */
+final class NodeWatcher implements AutoCloseable {
+    private static final Duration OFTEN = Duration.ofMillis(100);
+    private static final Duration SELDOM = Duration.ofSeconds(1);
+    private static final Duration FIGURES = Duration.ofSeconds(2);
+
+    /** Looking for a process on another machine is dear: it gets one part in so many. */
+    private static final int THRIFT = 10;
+
+    private final Supplier<LiveLab> lab;
+    private final NodeSpec node;
+    private final Map<Long, String> names;
+    private final Vitals vitals;
+    private final Rounds rounds;
+
+    /**
+     * Begins at once.
+     *
+     * @param names of members by their IDs, as all watchers learn them
+     */
+    NodeWatcher(
+            Supplier<LiveLab> lab,
+            NodeSpec node,
+            Map<Long, String> names,
+            Consumer<Event> listener) {
+        this.lab = lab;
+        this.node = node;
+        this.names = names;
+        vitals = new Vitals(node.name(), lab.get().time(), listener);
+        rounds = new Rounds(lab.get().time());
+        var failures = new FailedCalls(node.name());
+        rounds.add("status", this::askStatus);
+        rounds.add("process", this::findProcess);
+        rounds.add(
+                "silence",
+                () -> {
+                    vitals.report();
+                    return OFTEN;
+                });
+        rounds.add(
+                "figures",
+                () -> {
+                    var page = lab.get().client(node).metrics().found();
+                    page.ifPresent(it -> failures.since(it).forEach(listener));
+                    return FIGURES;
+                });
+    }
+
+    Vitals vitals() {
+        return vitals;
+    }
+
+    private Duration askStatus() {
+        lab.get().client(node).status().found().ifPresentOrElse(this::answered, vitals::silent);
+        return vitals.hasLens() ? SELDOM : OFTEN;
+    }
+
+    private void answered(NodeStatus status) {
+        names.put(status.memberId(), node.name());
+        var leader = names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
+        vitals.answered(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
+    }
+
+    private Duration findProcess() {
+        var time = lab.get().time();
+        long begin = time.nanos();
+        try {
+            vitals.found(lab.get().process(node));
+        } catch (LabFailure _) {
+            vitals.lost();
+        }
+        var rest = time.since(begin).multipliedBy(THRIFT).toMillis();
+        return Duration.ofMillis(Math.clamp(rest, OFTEN.toMillis(), FIGURES.toMillis()));
+    }
+
+    @Override
+    public void close() {
+        rounds.close();
+    }
+}

@@ -1,0 +1,129 @@
+package turtlelab.labctl.view.source;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Event.Condition;
+import turtlelab.drivers.api.NodeProcess;
+import turtlelab.join.base.Clock;
+import turtlelab.labctl.client.NodeStatus;
+
+/**
+ * How one node is, put together of its process, its status and its lens. The lens sees more and
+ * sooner, so the status is told only while the lens is silent.
+ */
+final class Vitals {
+    private static final Duration FRESH = Duration.ofSeconds(1);
+
+    private final String name;
+    private final Clock time;
+    private final Consumer<Event> listener;
+    private Optional<Condition> absence = Optional.empty();
+    private Optional<NodeStatus> status = Optional.empty();
+    private Optional<Long> heard = Optional.empty();
+    private Optional<Long> seenByLens = Optional.empty();
+    private boolean knowsALeader;
+    private boolean wasAsked;
+
+    Vitals(String name, Clock time, Consumer<Event> listener) {
+        this.name = name;
+        this.time = time;
+        this.listener = listener;
+    }
+
+    /** The lens has told its role. */
+    synchronized void seen(Event.Role role) {
+        seenByLens = Optional.of(time.nanos());
+        take(role);
+    }
+
+    /** It has told its status; the leader goes by this name. */
+    synchronized void answered(NodeStatus now, Optional<String> leader) {
+        status = Optional.of(now);
+        if (hasLens()) {
+            return;
+        }
+        listener.accept(
+                new Event.Log(
+                        name, Optional.empty(), now.commitIndex(), now.appliedIndex(), List.of()));
+        take(new Event.Role(name, office(now), now.term(), leader, Optional.empty()));
+    }
+
+    /** It has not told its status. */
+    synchronized void silent() {
+        wasAsked = true;
+    }
+
+    /** Its daemon was looked for. */
+    synchronized void found(Optional<NodeProcess> process) {
+        absence =
+                process.isEmpty()
+                        ? Optional.of(Condition.STOPPED)
+                        : process.filter(NodeProcess::paused).map(_ -> Condition.PAUSED);
+        if (absence.isPresent()) {
+            heard = Optional.empty();
+            seenByLens = Optional.empty();
+            status = Optional.empty();
+        }
+        report();
+    }
+
+    /** Its machine cannot be asked. */
+    synchronized void lost() {
+        absence = Optional.empty();
+        report();
+    }
+
+    synchronized boolean hasLens() {
+        return isFresh(seenByLens);
+    }
+
+    /** Of its keys; empty unless it is in touch with a leader. */
+    synchronized Optional<Long> revision() {
+        return status.filter(it -> isFresh(heard) && knowsALeader && !it.isLearner())
+                .map(NodeStatus::revision);
+    }
+
+    private void take(Event.Role role) {
+        heard = Optional.of(time.nanos());
+        knowsALeader = role.leader().isPresent();
+        listener.accept(role);
+        report();
+    }
+
+    /** Says what is known now: silence changes that, too. */
+    synchronized void report() {
+        if (absence.isPresent()) {
+            listener.accept(new Event.Node(name, absence.get(), ""));
+        } else if (isFresh(heard)) {
+            var complaint = complaint();
+            var condition = complaint.isEmpty() ? Condition.HEALTHY : Condition.UNHEALTHY;
+            listener.accept(new Event.Node(name, condition, complaint));
+        } else if (wasAsked || heard.isPresent()) {
+            listener.accept(new Event.Node(name, Condition.UNKNOWN, "it does not answer"));
+        }
+    }
+
+    private String complaint() {
+        if (!knowsALeader) {
+            return "it knows no leader";
+        }
+        if (status.filter(NodeStatus::isCorrupt).isPresent()) {
+            return "its data differ from the others'";
+        }
+        return status.filter(NodeStatus::isFull).isPresent() ? "the database is full" : "";
+    }
+
+    private boolean isFresh(Optional<Long> reading) {
+        return reading.filter(it -> time.since(it).compareTo(FRESH) < 0).isPresent();
+    }
+
+    private static Event.Office office(NodeStatus status) {
+        if (status.isLeader()) {
+            return Event.Office.LEADER;
+        }
+        return status.isLearner() ? Event.Office.LEARNER : Event.Office.FOLLOWER;
+    }
+}
