@@ -1,22 +1,10 @@
 package turtlelab.ctl.display;
 
 import com.google.protobuf.Message;
-import io.etcd.jetcd.api.AlarmResponse;
-import io.etcd.jetcd.api.DeleteRangeResponse;
 import io.etcd.jetcd.api.LeaseGrantResponse;
 import io.etcd.jetcd.api.LeaseKeepAliveResponse;
-import io.etcd.jetcd.api.LeaseRevokeResponse;
 import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
-import io.etcd.jetcd.api.MemberAddResponse;
-import io.etcd.jetcd.api.MemberListResponse;
-import io.etcd.jetcd.api.MemberPromoteResponse;
-import io.etcd.jetcd.api.MemberRemoveResponse;
-import io.etcd.jetcd.api.MemberUpdateResponse;
-import io.etcd.jetcd.api.MoveLeaderResponse;
-import io.etcd.jetcd.api.PutResponse;
-import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.ResponseHeader;
-import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchResponse;
 import java.io.PrintStream;
 import java.util.Base64;
@@ -25,7 +13,7 @@ import java.util.stream.Collectors;
 import turtlelab.ctl.print.GoText;
 
 /** One line of JSON, as Go writes its structures. */
-public final class JsonDisplay implements Display {
+public final class JsonDisplay extends MessageDisplay {
 
     private final PrintStream out;
 
@@ -38,28 +26,9 @@ public final class JsonDisplay implements Display {
         return "json";
     }
 
-    private void write(Message message) {
+    @Override
+    void write(Message message) {
         out.println(GoJson.of(message));
-    }
-
-    @Override
-    public void put(PutResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void get(RangeResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void delete(DeleteRangeResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void txn(TxnResponse response) {
-        write(response);
     }
 
     /** Go's client has a structure of its own; what ended without an answer has no header. */
@@ -89,11 +58,6 @@ public final class JsonDisplay implements Display {
                                 response.getID(),
                                 response.getTTL(),
                                 GoText.json(response.getError())));
-    }
-
-    @Override
-    public void leaseRevoke(long id, LeaseRevokeResponse response) {
-        write(response);
     }
 
     @Override
@@ -136,36 +100,6 @@ public final class JsonDisplay implements Display {
     }
 
     @Override
-    public void memberAdd(MemberAddResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void memberRemove(long id, MemberRemoveResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void memberUpdate(long id, MemberUpdateResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void memberPromote(long id, MemberPromoteResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void memberList(MemberListResponse response) {
-        write(response);
-    }
-
-    @Override
-    public void alarms(AlarmResponse response) {
-        write(response);
-    }
-
-    @Override
     public void hashes(List<EndpointHash> endpoints) {
         out.println(
                 endpoints.stream()
@@ -184,11 +118,6 @@ public final class JsonDisplay implements Display {
                 "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
                         .formatted(
                                 status.hash(), status.revision(), status.keys(), status.bytes()));
-    }
-
-    @Override
-    public void moveLeader(long from, long to, MoveLeaderResponse response) {
-        write(response);
     }
 
     @Override
@@ -219,11 +148,6 @@ public final class JsonDisplay implements Display {
     private static String json(EndpointStatus status) {
         return "{\"Endpoint\":%s,\"Status\":%s}"
                 .formatted(GoText.json(status.endpoint()), GoJson.of(status.status()));
-    }
-
-    @Override
-    public void accounts(Message response, List<String> lines) {
-        write(response);
     }
 
     @Override
