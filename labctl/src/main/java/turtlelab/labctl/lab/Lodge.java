@@ -1,6 +1,5 @@
 package turtlelab.labctl.lab;
 
-import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
@@ -9,20 +8,15 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.Tree;
 import turtlelab.drivers.local.Detached;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
+import turtlelab.labctl.lab.background.OwnJava;
 
 /**
  * The folder and the process of a lab's warden, who relays its links and keeps its faults in force
@@ -31,22 +25,6 @@ import turtlelab.join.base.Deadline;
 public final class Lodge {
 
     private static final String MAIN = "turtlelab.labctl.warden.Warden";
-    private static final List<String> JAVA =
-            List.of(
-                    "-Xms8m",
-                    "-Xmx192m",
-                    "-XX:+UseSerialGC",
-                    "-XX:TieredStopAtLevel=1",
-                    "-XX:-UsePerfData",
-                    "-XX:+ExitOnOutOfMemoryError",
-                    "-Xlog:disable",
-                    "--enable-native-access=ALL-UNNAMED");
-
-    /** Flags of this Java that let another one start from the same cache. */
-    private static final Pattern CACHE =
-            Pattern.compile(
-                    "-XX:(AOTCache=|\\+UnlockDiagnostic|ArchiveRelocation|-AOT\\w+Caching).*");
-
     private static final String WANTED = "relay";
     private static final int KNOCK_MILLIS = 200;
 
@@ -125,7 +103,7 @@ public final class Lodge {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        warden().launch(List.of(), command());
+        warden().launch(List.of(), OwnJava.running(MAIN, List.of()));
     }
 
     /** Ends the warden, and forgets all faults; what it did to nodes goes with them. */
@@ -140,29 +118,5 @@ public final class Lodge {
 
     private Detached warden() {
         return new Detached(path(), log());
-    }
-
-    private static Command command() {
-        var words =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString()));
-        ProcessHandle.current().info().arguments().stream()
-                .flatMap(Stream::of)
-                .filter(CACHE.asMatchPredicate())
-                .forEach(words::add);
-        words.addAll(JAVA);
-        words.add(MAIN);
-        var environment = new HashMap<>(System.getenv());
-        environment.put(
-                "CLASSPATH",
-                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
-                        .filter(it -> !it.isEmpty())
-                        .map(it -> Path.of(it).toAbsolutePath().toString())
-                        .collect(Collectors.joining(File.pathSeparator)));
-        environment.put(
-                "TURTLE_BUILD", "never"); // a node that it starts again is the one that was killed
-        return Command.of(words).with(environment);
     }
 }

@@ -1,0 +1,58 @@
+package turtlelab.labctl.lab.background;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import turtlelab.drivers.exec.Command;
+
+/** A small second Java with the classes of this labctl, for work that outlasts a command. */
+public final class OwnJava {
+    private static final List<String> JAVA =
+            List.of(
+                    "-Xms8m",
+                    "-Xmx192m",
+                    "-XX:+UseSerialGC",
+                    "-XX:TieredStopAtLevel=1",
+                    "-XX:-UsePerfData",
+                    "-XX:+ExitOnOutOfMemoryError",
+                    "-Xlog:disable",
+                    "--enable-native-access=ALL-UNNAMED");
+
+    /** Flags of this Java that let another one start from the same cache. */
+    private static final Pattern CACHE =
+            Pattern.compile(
+                    "-XX:(AOTCache=|\\+UnlockDiagnostic|ArchiveRelocation|-AOT\\w+Caching).*");
+
+    private OwnJava() {}
+
+    /** The command that runs this main class. */
+    public static Command running(String main, List<String> arguments) {
+        var words =
+                new ArrayList<>(
+                        List.of(
+                                Path.of(System.getProperty("java.home"), "bin", "java")
+                                        .toString()));
+        ProcessHandle.current().info().arguments().stream()
+                .flatMap(Stream::of)
+                .filter(CACHE.asMatchPredicate())
+                .forEach(words::add);
+        words.addAll(JAVA);
+        words.add(main);
+        words.addAll(arguments);
+        var environment = new HashMap<>(System.getenv());
+        environment.put(
+                "CLASSPATH",
+                Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                        .filter(it -> !it.isEmpty())
+                        .map(it -> Path.of(it).toAbsolutePath().toString())
+                        .collect(Collectors.joining(File.pathSeparator)));
+        environment.put(
+                "TURTLE_BUILD", "never"); // a node that it starts again is the one that was killed
+        return Command.of(words).with(environment);
+    }
+}
