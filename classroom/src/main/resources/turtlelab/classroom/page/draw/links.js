@@ -1,0 +1,78 @@
+// @ts-check
+// The links between the turtles, with the faults on them.
+
+/** @import { Fault, Link } from "../model/events.js" */
+/** @import { Point } from "./places.js" */
+import { sameLink } from "../model/traffic.js";
+import { classes, shape } from "./pen.js";
+import { along, degrees, translate } from "./places.js";
+
+/** Faults under which something still arrives. */
+const HINDERING = new Set(["delay", "bandwidth", "loss", "reset", "flap"]);
+const SCISSORS = "M-7 9 L-1 -9 M1 9 L7 -9";
+const BARRED_ARROW = "M-22 0 H-2 M-9 -7 L-2 0 L-9 7 M4 -11 V11";
+
+/**
+ * @param {Map<string, Point>} places
+ * @param {Fault[]} faults
+ * @param {(one: string, other: string) => boolean} wouldBeCut
+ */
+export function links(places, faults, wouldBeCut) {
+  const on = (/** @type {Link} */ link) =>
+    faults.filter((fault) => fault.links?.some((other) => sameLink(link, other)));
+  const seats = [...places];
+  return seats.flatMap(([from, here], i) =>
+    seats.slice(i + 1).map(([to, there]) => {
+      const [forth, back] = [on({ from, to }), on({ from: to, to: from })];
+      const maybe = wouldBeCut(from, to) && !(forth.some(cuts) && back.some(cuts));
+      const drawn = maybe ? cut(here, there, SCISSORS, "maybe") : link(here, there, forth, back);
+      const words = [...new Set([...forth, ...back])].map((fault) => fault.words).join("; ");
+      drawn.append(shape("title", {}, `${from} and ${to}: ${words || "whole"}`));
+      return drawn;
+    }),
+  );
+}
+
+/** @param {Fault} fault */
+function cuts({ kind }) {
+  return !HINDERING.has(kind);
+}
+
+/**
+ * @param {Point} here
+ * @param {Point} there
+ * @param {Fault[]} forth
+ * @param {Fault[]} back
+ */
+function link(here, there, forth, back) {
+  if (forth.some(cuts) && back.some(cuts)) return cut(here, there, SCISSORS);
+  if (forth.some(cuts)) return cut(here, there, BARRED_ARROW, "one-way");
+  if (back.some(cuts)) return cut(there, here, BARRED_ARROW, "one-way");
+  const [fault] = [...forth, ...back];
+  if (!fault) return shape("g", { class: "link" }, line(here, there));
+  const dose = fault.words.match(/\b\d+(?:\.\d+)?(?:ms|s|%|k|m)(?!\w)/i)?.[0] ?? "";
+  const { x, y } = along(here, there, 0.5);
+  const label = shape("text", { class: "note", x, y: y + 4 }, `${fault.kind} ${dose}`.trim());
+  return shape("g", { class: "link slow" }, line(here, there), label);
+}
+
+/**
+ * @param {Point} from
+ * @param {Point} to
+ * @param {string} sign
+ * @param {string} [manner]
+ */
+function cut(from, to, sign, manner) {
+  const transform = `${translate(along(from, to, 0.5))} rotate(${degrees(from, to)})`;
+  const mark = shape("path", { class: "sign", d: sign, transform });
+  return shape("g", { class: classes("link cut", manner) }, line(from, to), mark);
+}
+
+/**
+ * @param {Point} from
+ * @param {Point} to
+ */
+function line(from, to) {
+  const [start, end] = [along(from, to, 0), along(from, to, 1)];
+  return shape("line", { x1: start.x, y1: start.y, x2: end.x, y2: end.y });
+}

@@ -1,0 +1,86 @@
+// @ts-check
+// The latest keys, what the watch has seen, and what has happened.
+
+/** @import { Key, Moment, Unlisted } from "../model/events.js" */
+/** @import { Scene } from "../scene.js" */
+/** @import { Playhead } from "../model/playhead.js" */
+import { byId, element } from "../../web/text.js";
+import { changes, clockTime } from "./pen.js";
+
+const KEYS_SHOWN = 4;
+const MOMENTS_SHOWN = 30;
+
+export class Lists {
+  #keysChanged = changes();
+  #momentsChanged = changes();
+  #playhead;
+
+  /** @param {Playhead} playhead */
+  constructor(playhead) {
+    this.#playhead = playhead;
+  }
+
+  /** @param {Scene} scene */
+  draw({ state, journal, time }) {
+    if (this.#keysChanged(state.changes)) {
+      fill("keys", latestKeys(state.changes).slice(0, KEYS_SHOWN).map(key), "none seen yet");
+      fill("watch", state.changes.slice(0, KEYS_SHOWN).map(change), "no change yet");
+    }
+    const { moments } = journal.chronicle;
+    const last = moments.findLastIndex(({ at }) => at <= time);
+    if (this.#momentsChanged(moments[last])) {
+      const shown = moments.slice(0, last + 1).slice(-MOMENTS_SHOWN).reverse();
+      fill("moments", shown.map((moment) => this.#moment(moment)), "nothing yet");
+    }
+  }
+
+  /** @param {Moment & {at: number}} moment */
+  #moment({ at, topic, text }) {
+    const line = element("li", { class: topic }, element("time", {}, clockTime(at)), " ", text);
+    line.onclick = () => this.#playhead.standAt(at);
+    return line;
+  }
+}
+
+/**
+ * @param {string} id
+ * @param {HTMLElement[]} lines
+ * @param {string} otherwise
+ */
+function fill(id, lines, otherwise) {
+  const none = element("li", { class: "soft" }, otherwise);
+  byId(id).replaceChildren(...(lines.length > 0 ? lines : [none]));
+}
+
+/**
+ * Changes that were not told may have hit any key, so older values are not known.
+ * @param {(Key | Unlisted)[]} all the latest first
+ */
+function latestKeys(all) {
+  /** @type {Map<string, Key>} */
+  const latest = new Map();
+  for (const told of all) {
+    if (told.type === "unlisted" && latest.size > 0) break;
+    if (told.type === "key" && !latest.has(told.key)) latest.set(told.key, told);
+  }
+  return [...latest.values()].filter(({ value }) => value !== undefined);
+}
+
+/** @param {Key} told */
+function key({ key, value = "", leased }) {
+  const rest = leased ? `${value} (leased)` : value;
+  return element("li", { title: `${key} = ${rest}` }, element("bdi", {}, key), " ", soft(rest));
+}
+
+/** @param {Key | Unlisted} told */
+function change(told) {
+  if (told.type === "unlisted") return element("li", { class: "soft" }, `and ${told.keys} more`);
+  const what = `${told.value === undefined ? "delete" : "put"} ${told.key}`;
+  const title = `revision ${told.revision}: ${what} ${told.value ?? ""}`;
+  return element("li", { title }, soft(String(told.revision)), " ", element("bdi", {}, what));
+}
+
+/** @param {string} text */
+function soft(text) {
+  return element("bdi", { class: "soft" }, text);
+}

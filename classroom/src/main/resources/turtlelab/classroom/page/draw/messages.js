@@ -1,0 +1,77 @@
+// @ts-check
+// Messages on their way: dots for heartbeats, boxes for entries, a sign for questions and answers.
+
+/** @import { Message } from "../model/events.js" */
+/** @import { Flight } from "../model/traffic.js" */
+/** @import { Point } from "./places.js" */
+import { classes, set, shape, tint } from "./pen.js";
+import { along, translate } from "./places.js";
+
+/**
+ * The first that fits the kind says how it looks.
+ * @type {[RegExp, {sign: string, radius: number}][]}
+ */
+const LOOKS = [
+  [/^(heartbeat|bytes)$/, { sign: "", radius: 5 }],
+  [/^heartbeat/, { sign: "", radius: 3.5 }],
+  [/refused|rejected|denied/, { sign: "✕", radius: 11 }],
+  [/granted|accepted|appended|ack|-ok|answer|response/, { sign: "✓", radius: 11 }],
+  [/vote/, { sign: "?", radius: 12 }],
+  [/^append$/, { sign: "+", radius: 0 }],
+  [/snapshot/, { sign: "all", radius: 0 }],
+];
+const OTHER = { sign: "", radius: 6 };
+
+export class Messages {
+  root = shape("g", { "aria-hidden": "true" });
+  /** @type {Map<string, SVGElement>} */
+  #drawn = new Map();
+  #pick;
+
+  /** @param {(number: number) => void} pick is told which held message was clicked */
+  constructor(pick) {
+    this.#pick = pick;
+  }
+
+  /**
+   * @param {Flight[]} flights
+   * @param {Map<string, Point>} places
+   * @param {number | undefined} picked
+   */
+  draw(flights, places, picked) {
+    const before = this.#drawn;
+    this.#drawn = new Map();
+    for (const flight of flights) {
+      const [from, to] = [places.get(flight.from), places.get(flight.to)];
+      if (!from || !to || from === to) continue;
+      const drawn = before.get(flight.key) ?? this.root.appendChild(this.#make(flight));
+      before.delete(flight.key);
+      this.#drawn.set(flight.key, drawn);
+      set(drawn, { transform: translate(along(from, to, flight.way, 10)) });
+      drawn.classList.toggle("picked", flight.fate === "held" && flight.message?.number === picked);
+    }
+    before.forEach((gone) => gone.remove());
+  }
+
+  /** @param {Flight} flight */
+  #make({ kind, term, fate, message }) {
+    const { sign, radius } = LOOKS.find(([pattern]) => pattern.test(kind))?.[1] ?? OTHER;
+    const text = sign === "+" && message?.entries ? `+${message.entries}` : sign;
+    const width = 14 + text.length * 9;
+    const hollow = /^pre|^heartbeat./.test(kind);
+    const drawn = shape("g", { class: classes("message", fate, hollow && "hollow") },
+      shape("title", {}, message ? tell(message) : kind),
+      radius > 0
+        ? shape("circle", { r: fate === "held" ? Math.max(radius, 8) : radius })
+        : shape("rect", { x: -width / 2, y: -11, width, height: 22, rx: 6 }),
+      shape("text", { y: 4.5 }, text));
+    if (message && fate === "held") drawn.onclick = () => this.#pick(message.number);
+    return tint(drawn, term);
+  }
+}
+
+/** @param {Message} message */
+export function tell({ kind, from, to, term, entries }) {
+  const load = entries > 0 ? `, ${entries} ${entries === 1 ? "entry" : "entries"}` : "";
+  return `${kind} from ${from} to ${to}, term ${term}${load}`;
+}

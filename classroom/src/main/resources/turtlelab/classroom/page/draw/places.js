@@ -1,0 +1,61 @@
+// @ts-check
+// Where the turtles sit: on a ring that grows with their number, the first on top.
+
+/** @typedef {{x: number, y: number}} Point */
+
+const WIDER = 1.18;
+const MARGIN = { side: 105, top: 84, bottom: 126 };
+const LEAST = { width: 560, height: 440 };
+
+/** @param {string[]} names */
+export function places(names) {
+  const count = names.length;
+  const radius = count < 2 ? 0 : Math.max(count === 4 ? 175 : 150, count * 37);
+  const start = count === 2 ? Math.PI : -Math.PI / 2;
+  return new Map(names.map((name, i) => {
+    const angle = start + (2 * Math.PI * i) / count;
+    return [name, { x: WIDER * radius * Math.cos(angle), y: radius * Math.sin(angle) }];
+  }));
+}
+
+/**
+ * The `viewBox` that holds them with their names.
+ * @param {Point[]} points
+ */
+export function frame(points) {
+  const top = Math.min(0, ...points.map(({ y }) => y)) - MARGIN.top;
+  const bottom = Math.max(0, ...points.map(({ y }) => y)) + MARGIN.bottom;
+  const reach = Math.max(0, ...points.map(({ x }) => Math.abs(x))) + MARGIN.side;
+  const width = Math.max(LEAST.width, 2 * reach);
+  const height = Math.max(LEAST.height, bottom - top);
+  return [-width / 2, (top + bottom - height) / 2, width, height].map(Math.round).join(" ");
+}
+
+/**
+ * Clockwise from the right.
+ * @param {Point} from
+ * @param {Point} to
+ */
+export function degrees(from, to) {
+  return (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI;
+}
+
+/**
+ * A point on the way between two turtles, from rim to rim, keeping to the right.
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} way from 0 to 1
+ * @param {number} aside
+ */
+export function along(from, to, way, aside = 0) {
+  const rim = 58;
+  const length = Math.hypot(to.x - from.x, to.y - from.y);
+  const [x, y] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const far = rim + (length - 2 * rim) * way;
+  return { x: from.x + x * far - y * aside, y: from.y + y * far + x * aside };
+}
+
+/** @param {Point} point */
+export function translate({ x, y }) {
+  return `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
+}

@@ -1,0 +1,103 @@
+// @ts-check
+// The picture: turtles, links and messages.
+
+/** @import { Scene } from "../scene.js" */
+/** @import { Turtle } from "../model/turtles.js" */
+/** @import { Point } from "./places.js" */
+import { byId } from "../../web/text.js";
+import { patienceLeft } from "../model/state.js";
+import { waiting, walking } from "../model/traffic.js";
+import { turtles } from "../model/turtles.js";
+import { links } from "./links.js";
+import { Messages } from "./messages.js";
+import { changes, set, shape } from "./pen.js";
+import { degrees, frame, places } from "./places.js";
+import { TurtleShape } from "./turtle.js";
+
+/** News are gathered for so long; without this lag a message would appear on its way. */
+const GATHERING = 100;
+const CALM = matchMedia("(prefers-reduced-motion: reduce)");
+
+export class Pond {
+  #root = byId("pond");
+  #links = shape("g", { "aria-hidden": "true" });
+  #herd = shape("g");
+  /** @type {Map<string, TurtleShape>} */
+  #shapes = new Map();
+  /** @type {Map<string, Point>} */
+  #places = new Map();
+  /** @type {Turtle[]} */
+  #turtles = [];
+  #changed = changes();
+  #messages;
+  #choice;
+
+  /** @param {Scene["choice"]} choice */
+  constructor(choice) {
+    this.#choice = choice;
+    this.#messages = new Messages((number) => (choice.message = number));
+    this.#root.append(this.#links, this.#herd, this.#messages.root);
+  }
+
+  /** @param {Scene} scene */
+  draw(scene) {
+    const { state, time, journal, choice, live } = scene;
+    const { lab, health, roles, members, faults } = state;
+    if (this.#changed(lab, health, roles, members, faults, choice.turtle, choice.trial)) {
+      this.#drawStill(scene);
+    }
+    const moving = !(CALM.matches && state.clock.rate === 1 && live);
+    for (const { name, role } of this.#turtles) {
+      const waits = role && role.role !== "leader" && role.role !== "learner";
+      const left = patienceLeft(state, name, moving ? time : -Infinity);
+      this.#shapes.get(name)?.drawPatience(waits ? left : undefined);
+    }
+    const walkers = moving ? walking(journal, live ? time - GATHERING : time) : [];
+    this.#messages.draw([...walkers, ...waiting(state)], this.#places, choice.message);
+  }
+
+  /** @param {Scene} scene */
+  #drawStill({ state, choice }) {
+    this.#turtles = turtles(state);
+    this.#places = places(this.#turtles.map(({ name }) => name));
+    set(this.#root, { viewBox: frame([...this.#places.values()]) });
+    const wouldBeCut = (/** @type {string[]} */ ...ends) => isCutBy(choice.trial?.deed, ends);
+    this.#links.replaceChildren(...links(this.#places, state.faults, wouldBeCut));
+    for (const [name, { root }] of this.#shapes) {
+      if (this.#places.has(name)) continue;
+      root.remove();
+      this.#shapes.delete(name);
+    }
+    for (const turtle of this.#turtles) this.#drawTurtle(turtle);
+  }
+
+  /** @param {Turtle} turtle */
+  #drawTurtle(turtle) {
+    const { name, role } = turtle;
+    let drawn = this.#shapes.get(name);
+    if (!drawn) {
+      drawn = new TurtleShape(name, () => (this.#choice.turtle = name));
+      this.#shapes.set(name, drawn);
+      this.#herd.append(drawn.root);
+    }
+    const middle = { x: 0, y: 0 };
+    const at = this.#places.get(name) ?? middle;
+    const leader = this.#places.get(role?.leader ?? "");
+    const away = leader ? degrees(at, leader) : degrees(middle, at);
+    drawn.draw(turtle, {
+      at,
+      gaze: role?.role === "leader" ? 0 : away + 90,
+      chosen: this.#choice.turtle === name,
+      doomed: turtle.heard && this.#choice.trial?.without.includes(name) === true,
+    });
+  }
+}
+
+/**
+ * @param {import("../panel/proposal.js").Deed | undefined} deed
+ * @param {string[]} ends of a link
+ */
+function isCutBy(deed, ends) {
+  const cuts = deed?.verb === "isolate" || deed?.verb === "cut";
+  return cuts && deed.words.every((name) => ends.includes(name));
+}

@@ -1,0 +1,56 @@
+// @ts-check
+// The page is a function of a journal and a time: live, standing and replayed are one thing.
+
+import { Headline } from "./draw/headline.js";
+import { Lists } from "./draw/lists.js";
+import { Logs } from "./draw/logs.js";
+import { Pond } from "./draw/pond.js";
+import { Timeline } from "./draw/timeline.js";
+import { Playhead } from "./model/playhead.js";
+import { Client } from "./panel/client.js";
+import { Hands } from "./panel/hands.js";
+import { listenToKeys } from "./panel/keyboard.js";
+import { LessonPanel } from "./panel/lesson.js";
+import { offerLooks } from "./panel/looks.js";
+import { Replay } from "./panel/replay.js";
+import { SlowMotion } from "./panel/slow-motion.js";
+import { Stream } from "./stream.js";
+
+/** Thirty pictures a second leave the processor to the turtles. */
+const BETWEEN_PICTURES = 30;
+
+const stream = new Stream();
+const playhead = new Playhead();
+/** @type {import("./scene.js").Choice} */
+const choice = { turtle: "" };
+const parts = [
+  new Hands(choice, playhead),
+  new Client(choice, playhead),
+  new SlowMotion(choice, playhead),
+  new LessonPanel(playhead),
+  new Replay(stream, playhead),
+  new Headline(stream),
+  new Pond(choice),
+  new Logs(),
+  new Lists(playhead),
+  new Timeline(playhead),
+];
+let drawnAt = -Infinity;
+
+/** @param {number} tick */
+function draw(tick) {
+  requestAnimationFrame(draw);
+  if (tick - drawnAt < BETWEEN_PICTURES) return;
+  drawnAt = tick;
+  const { journal } = stream;
+  const now = stream.now();
+  const time = playhead.time(journal, now);
+  const live = playhead.isLive;
+  const state = live ? journal.latest : journal.stateAt(time);
+  for (const part of parts) part.draw({ journal, now, time, live, state, choice });
+}
+
+offerLooks();
+listenToKeys();
+requestAnimationFrame(draw);
+void stream.follow();

@@ -1,0 +1,41 @@
+// @ts-check
+// The events of turtlelab.classroom.event.Event as they arrive; its Javadoc says what they mean.
+
+/**
+ * @typedef {{type: "lab", engine: string, driver: string, nodes: string[]}} Lab
+ * @typedef {"healthy" | "unhealthy" | "paused" | "stopped" | "unknown"} Condition
+ * @typedef {{type: "node", name: string, condition: Condition, reason?: string}} Health
+ * @typedef {"follower" | "asking" | "candidate" | "leader" | "learner"} Office
+ * @typedef {{type: "role", name: string, role: Office, term: number, leader?: string,
+ *   vote?: string}} Role
+ * @typedef {{type: "patience", name: string, left: number, length: number}} Patience
+ * @typedef {{index: number, term: number, kind: string, key?: string}} Entry
+ * @typedef {{type: "log", name: string, last?: number, commit: number, applied: number,
+ *   entries?: Entry[]}} Log
+ * @typedef {{type: "message", number: number, from: string, to: string, kind: string,
+ *   term: number, index: number, entries: number, sent: number, arrives?: number,
+ *   fate: "passed" | "held" | "lost"}} Message
+ * @typedef {{type: "flow", from: string, to: string, kinds?: Record<string, number>,
+ *   bytes: number}} Flow
+ * @typedef {{id: string, name: string, learner: boolean, started: boolean}} Member
+ * @typedef {{type: "members", members?: Member[]}} Members
+ * @typedef {{from: string, to: string}} Link
+ * @typedef {{id: number, kind: string, words: string, nodes?: string[], links?: Link[],
+ *   ends?: number}} Fault
+ * @typedef {{type: "faults", faults?: Fault[]}} Faults
+ * @typedef {{type: "key", revision: number, key: string, value?: string, leased: boolean}} Key
+ * @typedef {{type: "unlisted", keys: number}} Unlisted
+ * @typedef {{type: "clock", rate: number, changeable: boolean, remark?: string}} Clock
+ * @typedef {{type: "caption", text: string}} Caption
+ * @typedef {{type: "moment", topic: string, node?: string, text: string}} Moment
+ * @typedef {{ask: string, answers: string[], chosen?: number, right?: number,
+ *   because?: string}} Prediction
+ * @typedef {{type: "lesson", name?: string, title: string, goal: string, step: number,
+ *   steps: number, text?: string, prediction?: Prediction, unmet?: string, hints?: string[],
+ *   why?: string, notice?: string}} Lesson
+ *
+ * @typedef {(Lab | Health | Role | Patience | Log | Message | Flow | Members | Faults | Key
+ *   | Unlisted | Clock | Caption | Moment | Lesson) & {at: number}} Seen
+ */
+
+export {};

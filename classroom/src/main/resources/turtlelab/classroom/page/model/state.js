@@ -1,0 +1,120 @@
+// @ts-check
+// What is known at one moment: the events up to it, folded. A state is never changed, and its
+// parts stay the same objects while nothing happens to them.
+
+/** @import * as Events from "./events.js" */
+
+const ENTRIES_KEPT = 64;
+const KEYS_KEPT = 50;
+const HELD_KEPT = 200;
+
+/**
+ * @typedef {object} State
+ * @property {Events.Lab} [lab]
+ * @property {Map<string, Events.Health>} health
+ * @property {Map<string, Events.Role>} roles
+ * @property {Map<string, {left: number, length: number, at: number}>} patience
+ * @property {Map<string, Events.Log>} logs with all entries that are kept
+ * @property {Events.Member[]} members
+ * @property {Events.Fault[]} faults
+ * @property {Events.Message[]} held the oldest first
+ * @property {(Events.Key | Events.Unlisted)[]} changes the latest first
+ * @property {Events.Clock} clock
+ * @property {string} caption
+ * @property {Events.Lesson} [lesson]
+ */
+
+/** @type {State} */
+export const NOTHING = {
+  health: new Map(),
+  roles: new Map(),
+  patience: new Map(),
+  logs: new Map(),
+  members: [],
+  faults: [],
+  held: [],
+  changes: [],
+  clock: { type: "clock", rate: 1, changeable: false },
+  caption: "",
+};
+
+/**
+ * @param {State} state
+ * @param {Events.Seen} event
+ * @returns {State}
+ */
+export function fold(state, event) {
+  switch (event.type) {
+    case "lab": return { ...state, lab: event };
+    case "node": return { ...state, health: new Map(state.health).set(event.name, event) };
+    case "role": return { ...state, roles: new Map(state.roles).set(event.name, event) };
+    case "patience": return { ...state, patience: new Map(state.patience).set(event.name, event) };
+    case "log": return { ...state, logs: withLog(state.logs, event) };
+    case "members": return { ...state, members: event.members ?? [] };
+    case "faults": return { ...state, faults: event.faults ?? [] };
+    case "message": return withMessage(state, event);
+    case "key":
+    case "unlisted": return { ...state, changes: [event, ...state.changes].slice(0, KEYS_KEPT) };
+    case "clock": return withClock(state, event, event.at);
+    case "caption": return { ...state, caption: event.text };
+    case "lesson": return { ...state, lesson: event };
+    default: return state;
+  }
+}
+
+/**
+ * The share of its patience that a node has left, from 0 to 1.
+ * @param {State} state
+ * @param {string} name
+ * @param {number} time
+ */
+export function patienceLeft(state, name, time) {
+  const told = state.patience.get(name);
+  if (!told || told.length <= 0) return undefined;
+  return Math.min(1, leftAt(told, state.clock.rate, time) / told.length);
+}
+
+/**
+ * @param {{left: number, at: number}} told
+ * @param {number} rate
+ * @param {number} time
+ */
+function leftAt(told, rate, time) {
+  return Math.max(0, told.left - Math.max(0, time - told.at) * rate);
+}
+
+/**
+ * Patience has run at the old rate up to now, and runs at the new one from here.
+ * @param {State} state
+ * @param {Events.Clock} clock
+ * @param {number} at
+ */
+function withClock(state, clock, at) {
+  const patience = new Map();
+  for (const [name, told] of state.patience) {
+    patience.set(name, { left: leftAt(told, state.clock.rate, at), length: told.length, at });
+  }
+  return { ...state, clock, patience, held: clock.rate === 0 ? state.held : [] };
+}
+
+/**
+ * @param {State["logs"]} logs
+ * @param {Events.Log} told
+ */
+function withLog(logs, told) {
+  const fresh = told.entries ?? [];
+  const end = Math.min(fresh[0]?.index ?? Infinity, (told.last ?? -1) + 1);
+  const kept = (logs.get(told.name)?.entries ?? []).filter((entry) => entry.index < end);
+  const entries = [...kept, ...fresh].slice(-ENTRIES_KEPT);
+  return new Map(logs).set(told.name, { ...told, entries });
+}
+
+/**
+ * @param {State} state
+ * @param {Events.Message} message
+ */
+function withMessage(state, message) {
+  const others = state.held.filter((held) => held.number !== message.number);
+  if (message.fate === "held") return { ...state, held: [...others, message].slice(-HELD_KEPT) };
+  return others.length === state.held.length ? state : { ...state, held: others };
+}

@@ -1,0 +1,76 @@
+// @ts-check
+// What can be said of each turtle. Of one that does not answer: nothing but that.
+
+/** @import { Condition, Fault, Role } from "./events.js" */
+/** @import { State } from "./state.js" */
+
+/**
+ * @typedef {object} Turtle
+ * @property {string} name
+ * @property {Condition} condition
+ * @property {boolean} heard whether it answers
+ * @property {Role} [role] only if it answers
+ * @property {boolean} learner
+ * @property {string} word its role, or why that is not known
+ * @property {string} vote
+ * @property {string} reason why it is not healthy
+ * @property {Fault[]} faults of its disk, clock or process
+ */
+
+/**
+ * The nodes of the lab, then the members that have no node.
+ * @param {State} state
+ */
+export function turtles(state) {
+  const names = new Set([...(state.lab?.nodes ?? []), ...state.members.map(({ name }) => name)]);
+  return [...names].map((name) => turtle(state, name));
+}
+
+/**
+ * @param {State} state
+ * @param {string} name
+ * @returns {Turtle}
+ */
+function turtle(state, name) {
+  const { condition = "unknown", reason = "" } = state.health.get(name) ?? {};
+  const member = state.members.find((each) => each.name === name);
+  const heard = condition === "healthy" || condition === "unhealthy";
+  const role = heard ? state.roles.get(name) : undefined;
+  const silent = member?.started === false ? "never started" : SILENT[condition];
+  return {
+    name,
+    condition,
+    heard,
+    role,
+    learner: role ? role.role === "learner" : member?.learner === true,
+    word: role ? office(role) : silent,
+    vote: role?.vote ? `voted for ${role.vote === name ? "itself" : role.vote}` : "",
+    reason: state.members.length > 0 && !member ? "no member" : reason,
+    faults: state.faults.filter((fault) => !fault.links?.length && fault.nodes?.includes(name)),
+  };
+}
+
+const SILENT = {
+  healthy: "role not known",
+  unhealthy: "role not known",
+  paused: "paused",
+  stopped: "stopped",
+  unknown: "not heard",
+};
+
+/** @param {Role} role */
+function office({ role, leader }) {
+  if (role === "asking") return "asks around";
+  return role === "follower" && !leader ? "knows no leader" : role;
+}
+
+/**
+ * All of it in one sentence.
+ * @param {Turtle} turtle
+ */
+export function describe({ name, word, role, vote, condition, heard, reason, faults }) {
+  const follows = role?.leader && role.leader !== name ? `follows ${role.leader}` : "";
+  const parts = [name, word, role && `term ${role.term}`, follows, vote, heard && condition];
+  const more = [reason !== word && reason, ...faults.map((fault) => fault.words)];
+  return [...parts, ...more].filter(Boolean).join(", ");
+}

@@ -1,0 +1,98 @@
+// @ts-check
+// What can be done to the chosen turtle and to the lab. Hands act on the present, whatever is shown.
+
+/** @import { Fault } from "../model/events.js" */
+/** @import { Playhead } from "../model/playhead.js" */
+/** @import { Turtle } from "../model/turtles.js" */
+/** @import { Choice, Scene } from "../scene.js" */
+import { byId, element, write } from "../../web/text.js";
+import { changes, set } from "../draw/pen.js";
+import { turtles } from "../model/turtles.js";
+import { button, deed, Proposal } from "./proposal.js";
+
+/** @type {[label: string, verb: string, fits: (turtle: Turtle) => boolean][]} */
+const ON_A_TURTLE = [
+  ["Kill", "kill", ({ condition }) => condition !== "stopped"],
+  ["Start", "start", ({ condition }) => condition === "stopped" || condition === "unknown"],
+  ["Pause", "pause", ({ condition }) => condition !== "stopped" && condition !== "paused"],
+  ["Resume", "resume", ({ condition }) => condition === "paused"],
+  ["Cut off", "isolate", () => true],
+  ["Slow", "slow", () => true],
+  ["Lead", "lead", ({ role, learner }) => !!role && role.role !== "leader" && !learner],
+  ["Remove", "remove", () => true],
+];
+
+export class Hands {
+  #cutFrom = element("select", { "aria-label": "Cut its link to another turtle" });
+  #changed = changes();
+  #namesChanged = changes();
+  #faultsChanged = changes();
+  #buttons;
+  #proposal;
+  #playhead;
+
+  /**
+   * @param {Choice} choice
+   * @param {Playhead} playhead
+   */
+  constructor(choice, playhead) {
+    this.#playhead = playhead;
+    this.#proposal = new Proposal(byId("answer"), { onTrial: (trial) => (choice.trial = trial) });
+    this.#buttons = ON_A_TURTLE.map(([label, verb, fits]) => ({
+      fits,
+      made: button(label, () => this.#propose(verb, choice.turtle)),
+    }));
+    this.#cutFrom.onchange = () => {
+      this.#propose("cut", choice.turtle, this.#cutFrom.value);
+      this.#cutFrom.value = "";
+    };
+    const made = this.#buttons.map((each) => each.made);
+    byId("deeds").append(...made.slice(0, 5), this.#cutFrom, ...made.slice(5));
+    byId("add").onclick = () => this.#propose("add");
+  }
+
+  /** @param {Scene} scene */
+  draw({ journal: { latest }, choice }) {
+    const { lab, health, roles, members, faults } = latest;
+    if (this.#faultsChanged(faults)) this.#drawFaults(faults);
+    if (!this.#changed(lab, health, roles, members, choice.turtle)) return;
+    const all = turtles(latest);
+    const chosen = all.find(({ name }) => name === choice.turtle) ?? all.at(0);
+    choice.turtle = chosen?.name ?? "";
+    write(byId("chosen"), choice.turtle);
+    for (const { fits, made } of this.#buttons) {
+      set(made, { "aria-disabled": !chosen || !fits(chosen) });
+    }
+    const others = (lab?.nodes ?? []).filter((name) => name !== choice.turtle);
+    if (this.#namesChanged(choice.turtle, ...others)) this.#offer(others);
+    if (choice.trial?.deed.words.length && choice.trial.deed.verb !== "heal") {
+      if (choice.trial.deed.words[0] !== choice.turtle) this.#proposal.close();
+    }
+  }
+
+  /** @param {string[]} others */
+  #offer(others) {
+    this.#cutFrom.disabled = others.length === 0;
+    this.#cutFrom.replaceChildren(
+      element("option", { value: "" }, "Cut from…"),
+      ...others.map((name) => element("option", { value: name }, name)),
+    );
+  }
+
+  /** @param {Fault[]} faults */
+  #drawFaults(faults) {
+    const each = faults.map(({ id, words }) =>
+      button(`Heal: ${words}`, () => this.#propose("heal", id), { class: "heal", title: words }));
+    const all = button("Heal all", () => this.#propose("heal_all"), { class: "heal" });
+    byId("faults").replaceChildren(...each, ...(faults.length > 1 ? [all] : []));
+  }
+
+  /**
+   * @param {string} verb
+   * @param {...(string | number)} words
+   */
+  #propose(verb, ...words) {
+    this.#playhead.goLive();
+    void this.#proposal.propose(deed(verb, ...words));
+  }
+}

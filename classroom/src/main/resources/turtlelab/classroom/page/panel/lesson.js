@@ -1,0 +1,106 @@
+// @ts-check
+// The lesson beside the picture: its text, its question, and what is not met yet.
+
+/** @import { Lesson, Prediction } from "../model/events.js" */
+/** @import { Playhead } from "../model/playhead.js" */
+/** @import { Scene } from "../scene.js" */
+import { inline, markdown } from "../../web/markdown.js";
+import { byId, element, write } from "../../web/text.js";
+import { changes } from "../draw/pen.js";
+import { button, deed, Proposal } from "./proposal.js";
+
+const FIRST_LESSON = "first-cluster";
+
+export class LessonPanel {
+  #proposal = new Proposal(byId("lesson-answer"), { quiet: true });
+  #changed = changes();
+  #stepChanged = changes();
+  #questionChanged = changes();
+  #hintsChanged = changes();
+
+  /** @param {Playhead} playhead */
+  constructor(playhead) {
+    byId("lesson-start").onclick = () => {
+      playhead.goLive();
+      void this.#proposal.perform(deed("lesson_start", FIRST_LESSON));
+    };
+    for (const verb of ["check", "hint", "next"]) {
+      byId(`lesson-${verb}`).onclick = () => this.#proposal.perform(deed(`lesson_${verb}`));
+    }
+    for (const verb of ["solve", "reset"]) {
+      byId(`lesson-${verb}`).onclick = () => this.#proposal.propose(deed(`lesson_${verb}`));
+    }
+  }
+
+  /** @param {Scene} scene */
+  draw({ journal }) {
+    const { lesson } = journal.latest;
+    if (!this.#changed(lesson)) return;
+    document.body.classList.toggle("learning", Boolean(lesson?.name));
+    byId("notice").hidden = !lesson?.notice;
+    byId("notice-text").replaceChildren(...markdown(lesson?.notice ?? ""));
+    if (!lesson?.name) return;
+    if (this.#stepChanged(lesson.name, lesson.step, lesson.text)) drawStep(lesson);
+    if (this.#questionChanged(JSON.stringify(lesson.prediction))) this.#ask(lesson.prediction);
+    if (this.#hintsChanged(lesson.why, ...(lesson.hints ?? []))) drawHints(lesson);
+    drawVerdict(lesson);
+  }
+
+  /** @param {Prediction | undefined} prediction */
+  #ask(prediction) {
+    const box = byId("prediction");
+    const hadFocus = box.contains(document.activeElement);
+    box.hidden = !prediction;
+    if (!prediction) return;
+    const { ask, answers, chosen, right, because } = prediction;
+    const offered = answers.map((answer, i) => {
+      const made = button("", () => this.#proposal.perform(deed("lesson_predict", i + 1)), {
+        "aria-pressed": String(chosen === i + 1),
+        "aria-disabled": String(right !== undefined),
+        class: right === i + 1 ? "right" : "",
+      });
+      made.append(element("span", {}, ...inline(answer)));
+      return made;
+    });
+    box.replaceChildren(element("p", { id: "question" }, ...inline(ask)), ...offered);
+    if (right !== undefined) {
+      const verdict = chosen === right ? "As you said." : `It is: ${answers[right - 1]}.`;
+      const lead = element("strong", {}, ...inline(verdict));
+      box.append(element("p", {}, lead, " ", ...inline(because ?? "")));
+    }
+    if (hadFocus) offered[(chosen ?? 1) - 1]?.focus();
+  }
+}
+
+/** @param {Lesson} lesson */
+function drawStep({ title, goal, step, steps, text = "" }) {
+  write(byId("lesson-title"), title);
+  write(byId("step"), `Step ${step} of ${steps}`);
+  byId("goal").replaceChildren(...markdown(goal));
+  byId("goal").hidden = step > 1;
+  byId("task").replaceChildren(...markdown(text));
+  byId("steps").replaceChildren(
+    ...Array.from({ length: steps }, (_, i) => element("i", { class: i < step ? "reached" : "" })),
+  );
+  byId("reading").scrollTop = 0;
+}
+
+/** @param {Lesson} lesson */
+function drawHints({ hints = [], why }) {
+  const aside = (/** @type {string} */ title, /** @type {string} */ text) =>
+    element("div", { class: "aside" }, element("h2", {}, title), ...markdown(text));
+  const all = hints.map((hint, i) => aside(`Hint ${i + 1}`, hint));
+  if (why) all.push(aside("Why", why));
+  byId("hints").replaceChildren(...all);
+  all.at(-1)?.scrollIntoView({ block: "nearest" });
+}
+
+/** @param {Lesson} lesson */
+function drawVerdict({ unmet, step, steps }) {
+  const done = step === steps ? "✓ The lesson is done." : "✓ This step is done.";
+  const verdict = element("span", {}, ...inline(unmet ? `Not yet: ${unmet}` : done));
+  if (byId("unmet").textContent !== verdict.textContent) byId("unmet").replaceChildren(verdict);
+  byId("unmet").classList.toggle("met", !unmet);
+  byId("lesson-next").classList.toggle("main", !unmet);
+  write(byId("lesson-next"), step === steps ? "Next lesson" : "Next");
+}

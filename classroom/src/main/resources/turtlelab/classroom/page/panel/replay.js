@@ -1,0 +1,28 @@
+// @ts-check
+// The buttons that choose the moment. They move the picture, never the turtles' time.
+
+/** @import { Playhead } from "../model/playhead.js" */
+/** @import { Stream } from "../stream.js" */
+import { byId, write } from "../../web/text.js";
+import { set } from "../draw/pen.js";
+
+export class Replay {
+  #playhead;
+
+  /**
+   * @param {Stream} stream
+   * @param {Playhead} playhead
+   */
+  constructor(stream, playhead) {
+    this.#playhead = playhead;
+    byId("freeze").onclick = () => playhead.toggle(stream.journal, stream.now());
+    byId("back").onclick = () => playhead.back(stream.journal, stream.now());
+    byId("forth").onclick = () => playhead.forth(stream.journal, stream.now());
+    byId("live").onclick = () => playhead.goLive();
+  }
+
+  draw() {
+    write(byId("freeze"), this.#playhead.stands ? "Replay" : "Freeze");
+    set(byId("live"), { "aria-pressed": this.#playhead.isLive });
+  }
+}

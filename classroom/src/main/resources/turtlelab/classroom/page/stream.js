@@ -1,0 +1,89 @@
+// @ts-check
+// Follows the server, and finds its way back to it. By fetch: EventSource sends no token, and gives
+// up for ever after one answer that is no stream.
+
+/** @import { Seen } from "./model/events.js" */
+/** @import { Frame } from "./model/frames.js" */
+import { read, Refusal } from "../web/server.js";
+import { Frames } from "./model/frames.js";
+import { Journal } from "./model/journal.js";
+import { ServerClock } from "./model/server-clock.js";
+
+const THREE_BEATS = 3000;
+const PAUSES = [500, 1000, 2000, 4000];
+const LONGEST_PAUSE = 5000;
+
+export class Stream {
+  journal = new Journal();
+  /**
+   * Since when nothing comes, and the server's sentence if it has refused.
+   * @type {{since: number, why: string} | undefined}
+   */
+  lost;
+  #clock = new ServerClock();
+  #lastId = "";
+  #heard = 0;
+  #failures = 0;
+
+  /** The server's time; it stands while the server is lost. */
+  now() {
+    return this.lost ? this.#heard : this.#clock.now(performance.now());
+  }
+
+  late() {
+    return this.#clock.late(performance.now());
+  }
+
+  /** Never ends. */
+  async follow() {
+    for (;;) {
+      const why = await this.#listen().then(
+        () => "",
+        (failure) => (failure instanceof Refusal ? failure.message : ""),
+      );
+      this.lost = { since: this.#heard, why };
+      const pause = PAUSES[this.#failures++] ?? LONGEST_PAUSE;
+      await new Promise((resolve) => setTimeout(resolve, pause));
+    }
+  }
+
+  async #listen() {
+    const line = new AbortController();
+    let watchdog = setTimeout(() => line.abort(), THREE_BEATS);
+    try {
+      const headers = this.#lastId ? { "Last-Event-ID": this.#lastId } : undefined;
+      const { body } = await read("/events", { headers, signal: line.signal });
+      const text = body?.pipeThrough(new TextDecoderStream()).getReader();
+      const frames = new Frames();
+      for (let piece, fresh = true; (piece = (await text?.read())?.value) !== undefined; ) {
+        clearTimeout(watchdog);
+        for (const frame of frames.take(piece)) {
+          this.#take(frame, fresh);
+          fresh = false;
+        }
+        watchdog = setTimeout(() => line.abort(), THREE_BEATS);
+      }
+    } finally {
+      clearTimeout(watchdog);
+      line.abort();
+    }
+  }
+
+  /**
+   * @param {Frame} frame
+   * @param {boolean} fresh whether it is the first on its connection, and so brings the past
+   */
+  #take({ id, event, data }, fresh) {
+    /** @type {{now: number, events?: Seen[]}} */
+    const { now, events = [] } = JSON.parse(data);
+    if (event === "whole") this.journal = new Journal();
+    if (fresh) this.#clock = new ServerClock();
+    const oldest = fresh || event === "whole" ? now : (events[0]?.at ?? now);
+    this.#clock.hear(now, oldest, performance.now());
+    this.journal.add(events, now);
+    this.#lastId = id;
+    this.#heard = now;
+    this.#failures = 0;
+    this.lost = undefined;
+  }
+}

@@ -1,0 +1,142 @@
+// What the page computes from events. Run by .ci/page.
+
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import { Frames } from "../../main/resources/turtlelab/classroom/page/model/frames.js";
+import { Journal } from "../../main/resources/turtlelab/classroom/page/model/journal.js";
+import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
+import { ServerClock } from "../../main/resources/turtlelab/classroom/page/model/server-clock.js";
+import { patienceLeft } from "../../main/resources/turtlelab/classroom/page/model/state.js";
+import { strips } from "../../main/resources/turtlelab/classroom/page/model/strips.js";
+import { waiting, walking } from "../../main/resources/turtlelab/classroom/page/model/traffic.js";
+import { turtles } from "../../main/resources/turtlelab/classroom/page/model/turtles.js";
+import { visible } from "../../main/resources/turtlelab/classroom/web/text.js";
+
+const NAMES = ["a", "b", "c"];
+
+const role = (at, name, role, term) => ({ type: "role", at, name, role, term });
+const node = (at, name, condition) => ({ type: "node", at, name, condition });
+const clock = (at, rate) => ({ type: "clock", at, rate, changeable: true });
+const caption = (at, text) => ({ type: "caption", at, text });
+const message = (at, number, fate, more) =>
+  ({ type: "message", at, number, fate, from: "a", to: "b", kind: "vote", sent: at, ...more });
+
+function log(name, commit, first, ...terms) {
+  const entries = terms.map((term, i) => ({ index: first + i, term, kind: "put" }));
+  return { type: "log", at: 1, name, last: first + terms.length - 1, commit, applied: 1, entries };
+}
+
+/** Three healthy nodes, of which the first leads, and then these events. */
+function lab(...events) {
+  const journal = new Journal();
+  journal.add([
+    { type: "lab", at: 0, nodes: NAMES },
+    { type: "members", at: 0, members: NAMES.map((name) => ({ name, started: true })) },
+    ...NAMES.map((name) => node(0, name, "healthy")),
+    role(0, "a", "leader", 1),
+    ...events,
+  ], events.at(-1)?.at ?? 0);
+  return journal;
+}
+
+const stages = (journal, row) =>
+  strips(journal.latest).rows[row].cells.slice(0, 4).map(({ stage }) => stage);
+
+test("any moment of a long journal is as it was", () => {
+  const journal = lab(...Array.from({ length: 2000 }, (_, i) => caption(i + 1, `no. ${i + 1}`)));
+  for (const time of [1700, 1, 494, 495, 2000]) {
+    assert.equal(journal.stateAt(time).caption, `no. ${time}`);
+  }
+});
+
+test("what is older than ten minutes is forgotten, but not what it led to", () => {
+  const journal = lab(...Array.from({ length: 2000 }, (_, i) => caption(i * 1000, "")));
+  assert.equal(journal.begin, 1399_000);
+  assert.deepEqual(journal.between(0, 900_000), []);
+  assert.equal(journal.stateAt(journal.begin).roles.get("a").role, "leader");
+});
+
+test("of a node that is not heard neither role nor log is shown", () => {
+  const journal = lab(log("a", 1, 1, 1), node(5, "a", "unknown"));
+  assert.equal(turtles(journal.latest)[0].role, undefined);
+  assert.equal(strips(journal.latest).rows[0].instead, "not known: not heard");
+  assert.equal(turtles(journal.stateAt(4))[0].word, "leader");
+});
+
+test("new entries replace all from the first of them on", () => {
+  const journal = lab(log("a", 1, 1, 1, 1, 1, 1), log("a", 1, 3, 2));
+  assert.deepEqual(journal.latest.logs.get("a").entries.map(({ term }) => term), [1, 1, 2]);
+});
+
+test("an entry where another is committed is doomed, and is no copy of it", () => {
+  const journal = lab(log("a", 2, 1, 1, 1, 1), log("b", 3, 1, 1, 1, 2), log("c", 2, 1, 1, 1, 2));
+  assert.deepEqual(stages(journal, 0), ["applied", "committed", "doomed", "missing"]);
+  assert.deepEqual(stages(journal, 2), ["applied", "committed", "written", "missing"]);
+  assert.deepEqual(strips(journal.latest).copies.slice(0, 4), [3, 3, 2, 0]);
+});
+
+test("beyond the commit of a node that tells no more, nothing is known", () => {
+  const journal = lab({ type: "log", at: 1, name: "a", commit: 2, applied: 2 });
+  assert.deepEqual(stages(journal, 0), ["applied", "applied", "untold", "untold"]);
+});
+
+test("patience runs out at the rate of the clock", () => {
+  const told = { type: "patience", at: 0, name: "b", left: 1000, length: 1000 };
+  const journal = lab(told, clock(200, 0.1), clock(1200, 0));
+  assert.equal(patienceLeft(journal.stateAt(100), "b", 100), 0.9);
+  assert.equal(patienceLeft(journal.latest, "b", 99_000), 0.7);
+});
+
+test("the time line tells reigns, a rival and an absence", () => {
+  const journal = lab(role(10, "b", "leader", 2), node(20, "a", "stopped"));
+  assert.deepEqual(journal.chronicle.spans.map(({ text, from, to }) => [text, from, to]), [
+    ["a leads, term 1", 0, 10],
+    ["b leads, term 2", 10, Infinity],
+    ["a also says that it leads", 10, 20],
+    ["a stopped", 20, Infinity],
+  ]);
+});
+
+test("a slow message is half way after half of its time", () => {
+  const journal = lab(clock(0, 0.1), message(1000, 1, "passed", { arrives: 1700 }));
+  assert.deepEqual(walking(journal, 1350).map(({ way }) => way), [0.5]);
+  assert.deepEqual(walking(journal, 1700), []);
+});
+
+test("a held message waits until its fate is told", () => {
+  const journal = lab(clock(0, 0), message(1, 7, "held"), message(9000, 7, "lost"));
+  assert.equal(waiting(journal.stateAt(8000)).length, 1);
+  assert.deepEqual(waiting(journal.latest), []);
+});
+
+test("steps go from event to event, and after the last to the present", () => {
+  const journal = lab(caption(1000, "one"), caption(2000, "two"));
+  const playhead = new Playhead();
+  const after = (step) => (playhead[step](journal, 5000), playhead.time(journal, 5000));
+  assert.deepEqual(["back", "back", "forth", "forth"].map(after), [2000, 1000, 2000, 5000]);
+  assert.ok(playhead.isLive);
+});
+
+test("a clock that is off is not taken for a delay", () => {
+  const server = new ServerClock();
+  server.hear(50_000, 50_000, 10);
+  assert.equal(server.late(10), 0);
+  server.hear(51_000, 50_900, 1311);
+  assert.equal(server.late(1311), 400);
+  assert.equal(server.late(9000), 0);
+});
+
+test("frames are read wherever their text is cut", () => {
+  const text = 'id: 1-2\nevent: beat\ndata: {"a": 1}\n\n';
+  for (let cut = 0; cut <= text.length; cut++) {
+    const frames = new Frames();
+    assert.deepEqual(
+      [...frames.take(text.slice(0, cut)), ...frames.take(text.slice(cut))],
+      [{ id: "1-2", event: "beat", data: '{"a": 1}' }],
+    );
+  }
+});
+
+test("characters that hide or turn text are spelled out", () => {
+  assert.equal(visible("a\u202eb\n<ü>"), "a\\u202eb\\u000a<ü>");
+});
