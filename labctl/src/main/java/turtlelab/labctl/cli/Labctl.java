@@ -22,6 +22,7 @@ import turtlelab.labctl.cli.open.Complaint;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.Session;
+import turtlelab.labctl.cli.room.Messenger;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lab.roster.Roster;
@@ -174,6 +175,7 @@ public final class Labctl implements Session.Source, Caller {
             for (var mixin : parsed.asCommandLineList().getLast().getMixins().values()) {
                 if (mixin instanceof LabOptions lab) {
                     lab.enrol();
+                    Messenger.after(parsed.subcommand().commandSpec().name(), lab);
                 }
             }
         }

@@ -1,7 +1,77 @@
 package turtlelab.labctl.cli.room;
 
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import turtlelab.classroom.room.learner.Membership;
+import turtlelab.join.base.Json;
+import turtlelab.labctl.lesson.Desk;
 
 /** {@code labctl room}. */
-@Command(name = "room")
-public final class RoomCommand {}
+@Command(
+        name = "room",
+        header = "Let a teacher see who is at which lesson, and who is stuck.",
+        description =
+                "Without a verb: whether you are in a room, and what you share. Learners use join,"
+                        + " help and leave; the teacher uses the others.",
+        synopsisSubcommandLabel = "[VERB]",
+        subcommands = {
+            RoomJoinCommand.class,
+            RoomHelpCommand.class,
+            RoomLeaveCommand.class,
+            RoomServeCommand.class,
+            RoomShowCommand.class,
+            RoomSayCommand.class,
+            RoomResetCommand.class,
+            RoomDismissCommand.class,
+            RoomAttendCommand.class,
+        },
+        footer = {
+            "%nExamples:",
+            "  labctl room serve --listen 192.168.1.20",
+            "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",
+            "  labctl room"
+        })
+public final class RoomCommand extends RoomVerb {
+    @Option(names = "--json", description = "The same for programs.")
+    private boolean json;
+
+    @Override
+    void run() {
+        var messenger = messenger();
+        messenger.wake();
+        var membership = messenger.seat().membership();
+        var silence = messenger.seat().silentSince();
+        if (json) {
+            print(Json.write(facts(membership, silence)));
+        } else if (membership.isPresent()) {
+            Sharing.of(membership.get()).forEach(this::print);
+            silence.map(Sharing::silence).ifPresent(this::print);
+        } else {
+            print("You are in no room, and share nothing. `labctl room join ADDRESS` joins one.");
+        }
+        if (!json) {
+            new Desk(options.folder()).notice().ifPresent(it -> print("\nFrom the room:\n" + it));
+        }
+    }
+
+    private Map<String, Object> facts(Optional<Membership> membership, Optional<Instant> silence) {
+        var facts = new LinkedHashMap<String, Object>();
+        facts.put("joined", membership.isPresent());
+        membership.ifPresent(
+                it -> {
+                    facts.put("address", it.address());
+                    facts.put("seat", it.ticket().seat());
+                    facts.put("name", it.name());
+                    facts.put("teacherMayReset", it.mayReset());
+                    facts.put("ends", it.ends().toString());
+                    facts.put("shares", new LessonLearner(options).at());
+                });
+        silence.ifPresent(it -> facts.put("silentSince", it.toString()));
+        new Desk(options.folder()).notice().ifPresent(it -> facts.put("notice", it));
+        return facts;
+    }
+}

@@ -13,19 +13,19 @@ import turtlelab.labctl.cli.open.Session;
  * Opens a page in the user's browser. The address goes by way of a file that only they can read:
  * every user of a machine can see the words of a command, and so would see the token.
  */
-final class Browser implements AutoCloseable {
+public final class Browser implements AutoCloseable {
     private static final String FORWARD =
             "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle Lab</title>";
 
     private final Session session;
     private Optional<Path> forward = Optional.empty();
 
-    Browser(Session session) {
+    public Browser(Session session) {
         this.session = session;
     }
 
     /** Returns whether there was anybody to ask. */
-    boolean open(URI page) {
+    public boolean open(URI page) {
         var opener = opener();
         if (opener.isEmpty() || !session.terminal().live()) {
             return false;

@@ -1,0 +1,45 @@
+package turtlelab.classroom.room.learner;
+
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.classroom.room.message.PrivateFile;
+
+/** What a learner's machine remembers of its room. */
+public record SeatFolder(Path path) {
+    /** Since when the room has not answered. */
+    record Silence(long since) {}
+
+    public Optional<Membership> membership() {
+        return seat().first(Membership.class);
+    }
+
+    public void take(Membership membership) {
+        seat().write(List.of(membership));
+        silence().delete();
+    }
+
+    /** Since when the room has not answered; empty while it does. */
+    public Optional<Instant> silentSince() {
+        return silence().first(Silence.class).map(it -> Instant.ofEpochMilli(it.since()));
+    }
+
+    void noteSilence(Instant now) {
+        if (silentSince().isEmpty() && membership().isPresent()) {
+            silence().write(List.of(new Silence(now.toEpochMilli())));
+        }
+    }
+
+    void noteAnswer() {
+        silence().delete();
+    }
+
+    private PrivateFile seat() {
+        return new PrivateFile(path.resolve("seat.json"));
+    }
+
+    private PrivateFile silence() {
+        return new PrivateFile(path.resolve("silence.json"));
+    }
+}

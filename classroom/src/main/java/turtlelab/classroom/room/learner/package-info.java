@@ -1,0 +1,5 @@
+/** The learner's side of a room: it calls the teacher, and opens no port. */
+@NullMarked
+package turtlelab.classroom.room.learner;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,93 @@
+package turtlelab.classroom.room.message;
+
+import java.util.Locale;
+import turtlelab.classroom.web.Refusal;
+
+/** All that leaves a learner's machine. Each is the JSON of one POST to its path. */
+public sealed interface Message {
+    /** The most that the JSON of one may weigh. */
+    int MOST_BYTES = 4096;
+
+    /** The status for a seat that has left, was dismissed or is forgotten: it must join anew. */
+    int UNSEATED = 410;
+
+    /** The status for one message too many: it may be sent again in a moment. */
+    int TOO_OFTEN = 429;
+
+    /** Where messages of a kind go. */
+    static String path(Class<? extends Message> kind) {
+        return "/seat/" + kind.getSimpleName().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Asks for a seat, and is answered by a {@link Ticket}.
+     *
+     * @param name empty for none
+     */
+    record Join(String code, String name) implements Message {
+        public Join {
+            code = Words.atMost(20, "the code", code);
+            name = Words.atMost(40, "the name", name);
+        }
+    }
+
+    /**
+     * How far the learner is.
+     *
+     * @param lesson empty before the first
+     * @param step from 1
+     * @param met whether the step is done
+     * @param attempts checks in this lesson
+     * @param hints used in this lesson
+     * @param seconds since the last step was met, or the lesson began
+     * @param version of labctl
+     */
+    record At(
+            String lesson,
+            int step,
+            boolean met,
+            int attempts,
+            int hints,
+            int seconds,
+            String version)
+            implements Message {
+        public At {
+            lesson = Words.atMost(100, "the lesson", lesson);
+            version = Words.atMost(40, "the version", version);
+            if (step < 0 || attempts < 0 || hints < 0 || seconds < 0) {
+                throw new Refusal(400, "a count is below 0: send 0 or more");
+            }
+        }
+
+        /** Before the first lesson. */
+        public static At nothing(String version) {
+            return new At("", 0, false, 0, 0, 0, version);
+        }
+
+        /** The same at another time. */
+        public At after(int otherSeconds) {
+            return new At(lesson, step, met, attempts, hints, otherSeconds, version);
+        }
+    }
+
+    /** Raises or lowers the hand. */
+    record Help(boolean raised, String text) implements Message {
+        public Help {
+            text = Words.atMost(200, "the question", text);
+        }
+    }
+
+    /**
+     * Waits for the teacher's next {@link Notice}.
+     *
+     * @param after the number of the last one that has arrived, else 0
+     */
+    record Listen(long after) implements Message {}
+
+    /** Gives the seat up. */
+    record Leave(String reason) implements Message {
+        public Leave {
+            reason = Words.atMost(200, "the reason", reason);
+        }
+    }
+}

@@ -1,0 +1,103 @@
+package turtlelab.classroom.room.message;
+
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketException;
+import java.net.UnknownHostException;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import turtlelab.classroom.web.Refusal;
+
+/** Where a room is: on this machine or in the local network, and nowhere else. */
+public record RoomAddress(InetAddress host, int port) {
+    /** Where an address names no port. */
+    public static final int USUAL_PORT = 7380;
+
+    private static final Pattern FORM =
+            Pattern.compile("(?:http://)?([\\w.-]+)(?::([0-9]{1,5}))?/?");
+
+    public RoomAddress {
+        if (!isLocal(host)) {
+            throw new Refusal(
+                    403,
+                    "%s is no address of a local network: use the teacher's private address"
+                            .formatted(host.getHostAddress()));
+        }
+    }
+
+    /**
+     * Reads {@code HOST} or {@code HOST:PORT}. A name is looked up here, once, so that it cannot
+     * lead elsewhere later.
+     *
+     * @throws Refusal when that is no address, or none of a local network
+     */
+    public static RoomAddress parse(String text) {
+        var parts = FORM.matcher(text.strip());
+        if (!parts.matches()) {
+            throw wrong(text, "use HOST or HOST:PORT, of IPv4");
+        }
+        int port = parts.group(2) == null ? USUAL_PORT : Integer.parseInt(parts.group(2));
+        if (port > 0xffff) {
+            throw wrong(text, "use a port up to 65535");
+        }
+        try {
+            var found = List.of(InetAddress.getAllByName(parts.group(1)));
+            var local = found.stream().filter(RoomAddress::isLocal).findFirst();
+            var numbers = local.orElse(found.getFirst()).getAddress();
+            return new RoomAddress(InetAddress.getByAddress(numbers), port);
+        } catch (UnknownHostException _) {
+            throw wrong(text, "no such host; use the numbers on the teacher's screen");
+        }
+    }
+
+    /** Loopback, the private ranges and what a link gives itself, all of IPv4. */
+    public static boolean isLocal(InetAddress address) {
+        return address instanceof Inet4Address
+                && (address.isLoopbackAddress()
+                        || address.isSiteLocalAddress()
+                        || address.isLinkLocalAddress());
+    }
+
+    /** The addresses at which other machines of a local network reach this one. */
+    public static List<String> ofThisMachine() {
+        try {
+            return NetworkInterface.networkInterfaces()
+                    .flatMap(RoomAddress::ifUp)
+                    .filter(it -> isLocal(it) && !it.isLoopbackAddress())
+                    .map(it -> new RoomAddress(it, USUAL_PORT).toString())
+                    .toList();
+        } catch (SocketException _) {
+            return List.of();
+        }
+    }
+
+    private static Stream<InetAddress> ifUp(NetworkInterface card) {
+        try {
+            return card.isUp() ? card.inetAddresses() : Stream.empty();
+        } catch (SocketException _) { // it has gone meanwhile
+            return Stream.empty();
+        }
+    }
+
+    private static Refusal wrong(String text, String cure) {
+        return new Refusal(400, Words.visible(text) + ": " + cure);
+    }
+
+    public InetSocketAddress socket() {
+        return new InetSocketAddress(host, port);
+    }
+
+    /** Without a slash at its end. */
+    public String url() {
+        return "http://" + host.getHostAddress() + ":" + port;
+    }
+
+    /** As short as people may type it. */
+    @Override
+    public String toString() {
+        return host.getHostAddress() + (port == USUAL_PORT ? "" : ":" + port);
+    }
+}

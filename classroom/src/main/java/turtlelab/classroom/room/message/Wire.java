@@ -1,0 +1,59 @@
+package turtlelab.classroom.room.message;
+
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.util.Optional;
+import turtlelab.classroom.web.Refusal;
+import turtlelab.join.base.Json;
+
+/** The room's records from JSON. A missing field is refused, a field of a later version ignored. */
+public final class Wire {
+    private static final JsonMapper JSON =
+            JsonMapper.builder()
+                    .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
+                    .enable(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES)
+                    .defaultSetterInfo(JsonSetter.Value.construct(Nulls.FAIL, Nulls.FAIL))
+                    .build();
+
+    private Wire() {}
+
+    /**
+     * Reads one.
+     *
+     * @throws Refusal when the text is none of this kind, or breaks a limit
+     */
+    public static <T> T read(String text, Class<T> kind) {
+        return read(Json.read(text), kind);
+    }
+
+    /** The same from a tree. */
+    public static <T> T read(JsonNode tree, Class<T> kind) {
+        if (!tree.isObject()) {
+            throw malformed();
+        }
+        try {
+            return JSON.treeToValue(tree, kind);
+        } catch (JsonProcessingException e) {
+            throw e.getCause() instanceof Refusal refusal ? refusal : malformed();
+        }
+    }
+
+    /** The same for a stored line, which is left out when it is damaged. */
+    public static <T> Optional<T> readIfWhole(String text, Class<T> kind) {
+        try {
+            return Optional.of(read(text, kind));
+        } catch (Refusal _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Refusal malformed() {
+        return new Refusal(
+                400,
+                "this is no message of a room: use the same version of labctl on both sides");
+    }
+}

@@ -1,0 +1,46 @@
+package turtlelab.classroom.room.roll;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** The roll for a spreadsheet, as RFC 4180 has it. */
+public final class Csv {
+    private static final String HEAD = "seat,name,lesson,step,minutes,attempts,hints\r\n";
+
+    /**
+     * Where a spreadsheet would begin a formula: at the start, or behind a separator that it takes
+     * instead of ours. Some read the wide forms of the signs, too.
+     */
+    private static final Pattern FORMULA =
+            Pattern.compile("(^|[;,])(?=[\\s\\p{Z}\"]*[-=+@＝＋－＠])");
+
+    private Csv() {}
+
+    /** A line for each seat, in their order. */
+    public static String of(List<Row> rows) {
+        return rows.stream()
+                .sorted(Comparator.comparingInt(Row::seat))
+                .map(Csv::line)
+                .collect(Collectors.joining("", HEAD, ""));
+    }
+
+    private static String line(Row row) {
+        return String.join(
+                        ",",
+                        String.valueOf(row.seat()),
+                        cell(row.name()),
+                        cell(row.lesson()),
+                        String.valueOf(row.step()),
+                        String.valueOf(row.seconds() / 60),
+                        String.valueOf(row.attempts()),
+                        String.valueOf(row.hints()))
+                + "\r\n";
+    }
+
+    private static String cell(String text) {
+        var inert = FORMULA.matcher(text).replaceAll("$1'");
+        return inert.matches("[^\",;]*") ? inert : '"' + inert.replace("\"", "\"\"") + '"';
+    }
+}

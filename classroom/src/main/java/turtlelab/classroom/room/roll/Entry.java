@@ -1,0 +1,66 @@
+package turtlelab.classroom.room.roll;
+
+import turtlelab.classroom.room.message.Message.At;
+
+/**
+ * All that is known and stored of one seat. Times are milliseconds of the teacher's clock.
+ *
+ * @param digest of its token, which itself is not stored
+ * @param settled how many of its attempts came before the last step was met
+ * @param heard when it said {@code at}
+ * @param farewell why it has left; empty while it has not
+ */
+record Entry(
+        int seat,
+        String name,
+        String digest,
+        At at,
+        int settled,
+        long heard,
+        Hand hand,
+        String farewell) {
+
+    /** A raised hand, or {@link #DOWN}. */
+    record Hand(long since, String question) {
+        static final Hand DOWN = new Hand(0, "");
+
+        boolean raised() {
+            return since != 0;
+        }
+    }
+
+    boolean hasLeft() {
+        return !farewell.isEmpty();
+    }
+
+    int failedInARow() {
+        return at.attempts() - settled;
+    }
+
+    Entry named(String other) {
+        return new Entry(seat, other, digest, at, settled, heard, hand, farewell);
+    }
+
+    Entry with(At other, long now) {
+        return new Entry(seat, name, digest, other, settledAt(other), now, hand, farewell);
+    }
+
+    private int settledAt(At next) {
+        if (next.met()) {
+            return next.attempts();
+        }
+        if (next.step() <= 1) {
+            return 0;
+        }
+        boolean isSameStep = next.lesson().equals(at.lesson()) && next.step() == at.step();
+        return isSameStep ? Math.min(settled, next.attempts()) : next.attempts();
+    }
+
+    Entry with(Hand other) {
+        return new Entry(seat, name, digest, at, settled, heard, other, farewell);
+    }
+
+    Entry left(String why) {
+        return new Entry(seat, name, digest, at, settled, heard, Hand.DOWN, why);
+    }
+}

@@ -1,0 +1,81 @@
+package turtlelab.classroom.room.teacher;
+
+import java.util.List;
+import java.util.Locale;
+import turtlelab.classroom.room.roll.Csv;
+import turtlelab.classroom.room.roll.Roll;
+import turtlelab.classroom.room.roll.Row;
+
+/** What the teacher can ask of the room, by the page or by a terminal. */
+public sealed interface Order {
+    /** All kinds; each has the path of its name. */
+    List<Class<? extends Order>> KINDS =
+            List.of(Show.class, Export.class, Say.class, Reset.class, Lower.class, Dismiss.class);
+
+    /** Does it; returns the answer. */
+    Object carryOut(Roll roll, String address);
+
+    /** The last part of its path. */
+    static String name(Class<? extends Order> kind) {
+        return kind.getSimpleName().toLowerCase(Locale.ROOT);
+    }
+
+    /** The room at one moment, and how to join it. */
+    record Shown(String address, String code, List<Row> seats) {}
+
+    /** The roll for a spreadsheet. */
+    record Exported(String csv) {}
+
+    /** How many seats an order has met. */
+    record Done(int seats) {}
+
+    /** Asks for the roll. */
+    record Show() implements Order {
+        @Override
+        public Shown carryOut(Roll roll, String address) {
+            return new Shown(address, roll.code(), roll.rows());
+        }
+    }
+
+    /** Asks for it as CSV. */
+    record Export() implements Order {
+        @Override
+        public Exported carryOut(Roll roll, String address) {
+            return new Exported(Csv.of(roll.rows()));
+        }
+    }
+
+    /** A message to one seat, or to {@link Roll#EVERYBODY}. */
+    record Say(int seat, String text) implements Order {
+        @Override
+        public Done carryOut(Roll roll, String address) {
+            return new Done(roll.say(seat, text));
+        }
+    }
+
+    /** Asks one seat to begin its lesson anew. */
+    record Reset(int seat) implements Order {
+        @Override
+        public Done carryOut(Roll roll, String address) {
+            roll.reset(seat);
+            return new Done(1);
+        }
+    }
+
+    /** Takes a hand down. */
+    record Lower(int seat) implements Order {
+        @Override
+        public Done carryOut(Roll roll, String address) {
+            roll.lowerHand(seat);
+            return new Done(1);
+        }
+    }
+
+    /** Ends one seat, or those of {@link Roll#EVERYBODY}. */
+    record Dismiss(int seat, String reason) implements Order {
+        @Override
+        public Done carryOut(Roll roll, String address) {
+            return new Done(roll.dismiss(seat, reason));
+        }
+    }
+}

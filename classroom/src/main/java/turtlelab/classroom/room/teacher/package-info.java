@@ -1,0 +1,5 @@
+/** The server on the teacher's machine, for learners, the page and the terminal. */
+@NullMarked
+package turtlelab.classroom.room.teacher;
+
+import org.jspecify.annotations.NullMarked;

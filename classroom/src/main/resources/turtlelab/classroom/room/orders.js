@@ -1,0 +1,93 @@
+// @ts-check
+// What the teacher does: messages, resets, hands, CSV.
+
+import { change, Refusal } from "../web/server.js";
+import { byId, element, write } from "../web/text.js";
+import { count, who } from "./words.js";
+
+/** @typedef {import("./words.js").Seat} Seat */
+
+const EVERYBODY = 0;
+const text = /** @type {HTMLInputElement} */ (byId("text"));
+const dialog = /** @type {HTMLDialogElement} */ (byId("sure"));
+
+/** @type {Seat | undefined} */
+let addressee;
+
+/**
+ * Gives an order, and says what came of it.
+ * @param {string} name
+ * @param {object} body
+ * @param {(answer: any) => string} then
+ */
+async function give(name, body, then) {
+  try {
+    write(byId("outcome"), then(await change(`/order/${name}`, body)));
+  } catch (failure) {
+    const why = failure instanceof Refusal ? failure.message : "the room does not answer";
+    write(byId("outcome"), `Not done: ${why}`);
+  }
+}
+
+/**
+ * @param {string} verb
+ * @param {string} question
+ * @param {() => void} then
+ */
+function ifSure(verb, question, then) {
+  write(byId("question"), question);
+  write(byId("yes"), verb);
+  dialog.returnValue = "";
+  dialog.onclose = () => dialog.returnValue === "yes" && then();
+  dialog.showModal();
+}
+
+/** @param {Seat} [seat] */
+function address(seat) {
+  addressee = seat;
+  write(byId("whom"), `To ${seat ? who(seat) : "everybody"}`);
+  byId("to-all").hidden = !seat;
+  text.focus();
+}
+
+function say() {
+  const to = addressee;
+  give("say", { seat: to?.seat ?? EVERYBODY, text: text.value }, ({ seats }) => {
+    text.value = "";
+    address();
+    return `Sent to ${to ? who(to) : count(seats, "seat")}.`;
+  });
+}
+
+function save() {
+  give("export", {}, ({ csv }) => {
+    // Without the mark some spreadsheets do not take the file for UTF-8.
+    const href = URL.createObjectURL(new Blob(["\ufeff", csv], { type: "text/csv" }));
+    element("a", { href, download: "room.csv" }).click();
+    URL.revokeObjectURL(href);
+    return "Saved as room.csv.";
+  });
+}
+
+/** @type {import("./table.js").Actions} */
+export const actions = {
+  say: address,
+  lower: (seat) => give("lower", { seat: seat.seat }, () => `Lowered the hand of ${who(seat)}.`),
+  reset: (seat) =>
+    ifSure(
+      "Reset",
+      `Reset ${seat.lesson} for ${who(seat)}? They are asked, unless they have allowed it.`,
+      () => give("reset", { seat: seat.seat }, () => `Sent the reset to ${who(seat)}.`),
+    ),
+  dismiss: (seat) =>
+    ifSure("Dismiss", `Dismiss ${who(seat)}? Their lab goes on, and they share no more.`, () =>
+      give("dismiss", { seat: seat.seat, reason: "" }, () => `Dismissed ${who(seat)}.`),
+    ),
+};
+
+byId("saying").onsubmit = (event) => {
+  event.preventDefault();
+  say();
+};
+byId("to-all").onclick = () => address();
+byId("export").onclick = save;

@@ -1,0 +1,56 @@
+// @ts-check
+// Asks for the roll each second, and says so when it is not fresh.
+
+import { change, Refusal } from "../web/server.js";
+import { byId, element, write } from "../web/text.js";
+import { actions } from "./orders.js";
+import { Table } from "./table.js";
+import { byLesson, summary } from "./words.js";
+
+const PAUSE_MILLIS = 1000;
+const PATIENCE_MILLIS = 10_000;
+const table = new Table(byId("seats"), actions);
+let heard = new Date();
+
+/** @param {{address: string, code: string, seats: import("./words.js").Seat[]}} room */
+function show({ address, code, seats }) {
+  write(byId("address"), address);
+  write(byId("code"), code);
+  write(byId("summary"), summary(seats));
+  document.title = `${summary(seats)} · The room`;
+  byId("nobody").hidden = seats.length > 0;
+  byId("table").hidden = seats.length === 0;
+  const lessons = byLesson(seats);
+  if (byId("lessons").textContent !== lessons.join("")) {
+    byId("lessons").replaceChildren(...lessons.map((line) => element("li", {}, line)));
+  }
+  table.show(seats);
+}
+
+/** @param {string} sentence empty when all is well */
+function warn(sentence) {
+  write(byId("trouble"), sentence);
+  byId("trouble").hidden = sentence === "";
+  document.body.classList.toggle("stale", sentence !== "");
+}
+
+async function follow() {
+  const late = new Promise((_, giveUp) => setTimeout(giveUp, PATIENCE_MILLIS));
+  try {
+    show(await Promise.race([change("/order/show", {}), late]));
+    heard = new Date();
+    warn("");
+  } catch (failure) {
+    const gone = `The room has not answered since ${heard.toLocaleTimeString()}. All labs go on.`;
+    warn(failure instanceof Refusal ? failure.message : gone);
+  }
+  setTimeout(follow, PAUSE_MILLIS);
+}
+
+// For a projector: the class sees how to join, and not who is stuck.
+byId("project").onclick = () => {
+  const projected = document.body.classList.toggle("projected");
+  byId("project").setAttribute("aria-pressed", String(projected));
+};
+
+follow();

@@ -1,0 +1,111 @@
+// @ts-check
+// The seats. Rows are changed in place, so that focus and a screen reader keep their place.
+
+import { element, write } from "../web/text.js";
+import { length, who } from "./words.js";
+
+/** @typedef {import("./words.js").Seat} Seat */
+/** @typedef {Record<"lower" | "say" | "reset" | "dismiss", (seat: Seat) => void>} Actions */
+
+const LABELS = { lower: "Lower hand", say: "Message", reset: "Reset", dismiss: "Dismiss" };
+
+class Row {
+  name = element("span");
+  hand = element("span", { class: "hand" });
+  question = element("q");
+  state = element("span", { class: "state" });
+  remark = element("small");
+  lesson = element("td", { class: "free" });
+  step = element("td");
+  numbers = [0, 1, 2].map(() => element("td", { class: "number" }));
+
+  /**
+   * @param {Seat} seat
+   * @param {Actions} actions
+   */
+  constructor(seat, actions) {
+    this.seat = seat;
+    this.buttons = Object.entries(LABELS).map(([action, label]) => {
+      const button = element("button", { type: "button", value: action }, label);
+      button.onclick = () => actions[/** @type {keyof Actions} */ (action)](this.seat);
+      return button;
+    });
+    this.node = element(
+      "tr",
+      {},
+      element("th", { scope: "row", class: "number" }, String(seat.seat)),
+      element("td", { class: "free" }, this.name, this.hand, this.question),
+      element("td", { class: "free" }, this.state, this.remark),
+      this.lesson,
+      this.step,
+      ...this.numbers,
+      element("td", { class: "actions" }, ...this.buttons),
+    );
+  }
+
+  /** @param {Seat} seat */
+  show(seat) {
+    this.seat = seat;
+    this.node.dataset.state = seat.state;
+    this.node.classList.toggle("raised", seat.hand);
+    write(this.name, seat.name || "no name");
+    this.name.className = seat.name ? "" : "soft";
+    write(this.hand, seat.hand ? `hand up for ${length(seat.handSeconds)}` : "");
+    write(this.question, seat.question);
+    this.question.hidden = !seat.question;
+    write(this.state, seat.state);
+    write(this.remark, seat.remark);
+    write(this.lesson, seat.lesson);
+    write(this.step, seat.steps ? `${seat.step} of ${seat.steps}` : `${seat.step || ""}`);
+    [length(seat.seconds), seat.attempts, seat.hints].forEach((value, i) =>
+      write(this.numbers[i], seat.lesson ? String(value) : ""),
+    );
+    this.offer(seat);
+  }
+
+  /** @param {Seat} seat */
+  offer(seat) {
+    for (const button of this.buttons) {
+      button.hidden = seat.state === "left" || (button.value === "lower" && !seat.hand);
+      button.disabled = button.value === "reset" && ["idle", "away"].includes(seat.state);
+      button.setAttribute("aria-label", `${button.textContent}: ${who(seat)}`);
+    }
+  }
+}
+
+export class Table {
+  /** @type {Map<number, Row>} */
+  rows = new Map();
+
+  /**
+   * @param {HTMLElement} body
+   * @param {Actions} actions
+   */
+  constructor(body, actions) {
+    this.body = body;
+    this.actions = actions;
+  }
+
+  /** @param {Seat[]} seats in the order to show */
+  show(seats) {
+    const before = this.rows;
+    this.rows = new Map();
+    for (const seat of seats) {
+      const row = before.get(seat.seat) ?? new Row(seat, this.actions);
+      row.show(seat);
+      this.rows.set(seat.seat, row);
+    }
+    this.arrange([...this.rows.values()].map((row) => row.node));
+  }
+
+  /** @param {HTMLElement[]} wanted */
+  arrange(wanted) {
+    const shown = this.body.children;
+    if (shown.length === wanted.length && wanted.every((row, i) => shown[i] === row)) return;
+    // No row moves away under a pointer that is about to press one of its buttons.
+    if (matchMedia("(hover)").matches && this.body.querySelector("button:hover")) return;
+    const focused = document.activeElement;
+    this.body.replaceChildren(...wanted);
+    if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
+  }
+}

@@ -1,0 +1,45 @@
+package turtlelab.classroom.room.learner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.room.message.Notice;
+
+class ListenerTest {
+    private final FakeRoom room = new FakeRoom();
+    private final FakeLearner learner = new FakeLearner();
+
+    private void hearTwice(boolean mayReset, Notice.Kind kind, String text) {
+        room.notices = List.of(new Notice(5, kind, text));
+        var listener = new Listener(room.line(), learner, mayReset);
+        assertThat(listener.listen() && listener.listen()).isTrue();
+    }
+
+    @Test
+    void aMessageIsShownOnceAsTextAndConfirmed() {
+        hearTwice(false, Notice.Kind.SAY, "a\033[2Jb");
+        assertThat(learner.told).containsExactly("a\\u001b[2Jb");
+        assertThat(room.heard.getLast()).isEqualTo("/seat/listen {\"after\":5}");
+    }
+
+    @Test
+    void aResetIsOnlyAskedFor() {
+        hearTwice(false, Notice.Kind.RESET, "quorum");
+        assertThat(learner.resets).isZero();
+        assertThat(learner.told).singleElement().asString().contains("`labctl lesson reset`");
+    }
+
+    @Test
+    void aResetThatWasAllowedIsDoneOnce() {
+        hearTwice(true, Notice.Kind.RESET, "quorum");
+        assertThat(learner.resets).isOne();
+    }
+
+    @Test
+    void theResetOfAnotherLessonIsDropped() {
+        hearTwice(true, Notice.Kind.RESET, "first-cluster");
+        assertThat(learner.resets).isZero();
+        assertThat(learner.told).isEmpty();
+    }
+}

@@ -1,0 +1,59 @@
+package turtlelab.classroom.room.learner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.room.message.Message;
+import turtlelab.join.base.HandClock;
+
+class ReporterTest {
+    private final FakeRoom room = new FakeRoom();
+    private final HandClock time = new HandClock();
+    private final Reporter reporter = new Reporter(room.line(), time);
+    private int second;
+
+    /** Looks each second up to this one; returns those in which something was sent. */
+    private List<Integer> sentUntil(int end, IntUnaryOperator attempts) {
+        var sent = new ArrayList<Integer>();
+        for (; second < end; second++) {
+            int before = room.heard.size();
+            int tried = attempts.applyAsInt(second);
+            reporter.report(new Message.At("quorum", 1, false, tried, 0, second, "1"));
+            if (room.heard.size() > before) {
+                sent.add(second);
+            }
+            time.pause(Duration.ofSeconds(1));
+        }
+        return sent;
+    }
+
+    @Test
+    void itSpeaksOnChangeAndEveryFiveSeconds() {
+        assertThat(sentUntil(14, it -> it < 7 ? 0 : 1)).containsExactly(0, 5, 7, 12);
+    }
+
+    @Test
+    void aRoomThatIsGoneIsTriedEverMoreSeldomAndGetsOnlyThePresent() {
+        room.isGone = true;
+        assertThat(sentUntil(170, it -> it)).containsExactly(0, 10, 20, 30, 40, 50, 60, 120);
+        assertThat(reporter.isHeard()).isFalse();
+
+        room.isGone = false;
+        assertThat(sentUntil(186, _ -> 7)).containsExactly(180, 185);
+        assertThat(room.heard.get(8))
+                .isEqualTo(
+                        "/seat/at {\"lesson\":\"quorum\",\"step\":1,\"met\":false,\"attempts\":7,"
+                                + "\"hints\":0,\"seconds\":180,\"version\":\"1\"}");
+    }
+
+    @Test
+    void oneMessageTooManyIsSentAgainAndIsNoOutage() {
+        room.status = Message.TOO_OFTEN;
+        assertThat(sentUntil(2, _ -> 0)).containsExactly(0, 1);
+        assertThat(reporter.isHeard()).isTrue();
+    }
+}

@@ -1,0 +1,75 @@
+package turtlelab.labctl.cli.room;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.classroom.room.learner.Learner;
+import turtlelab.classroom.room.message.Message;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.open.Session;
+import turtlelab.labctl.lesson.Desk;
+
+/** The learner of this lab, as far as a room gets to know them. */
+final class LessonLearner implements Learner {
+    private static final String BETWEEN_NOTICES = "\n\n";
+    private static final int MOST_NOTICES = 3;
+
+    private final LabOptions options;
+    private final Desk desk;
+
+    LessonLearner(LabOptions options) {
+        this.options = options;
+        desk = new Desk(options.folder());
+    }
+
+    @Override
+    public Message.At at() {
+        var version =
+                Objects.requireNonNullElse(
+                        getClass().getPackage().getImplementationVersion(), "development");
+        return desk.progress().map(it -> at(it, version)).orElse(Message.At.nothing(version));
+    }
+
+    private static Message.At at(Progress it, String version) {
+        long seconds = (Instant.now().toEpochMilli() - it.lastMet()) / 1000;
+        return new Message.At(
+                it.lesson(),
+                it.step(),
+                it.met(),
+                it.attempts(),
+                it.hints(),
+                Math.clamp(seconds, 0, Integer.MAX_VALUE),
+                version);
+    }
+
+    /** Below the latest ones that were not read yet. */
+    @Override
+    public synchronized void tell(String line) {
+        var lines = new ArrayList<String>();
+        desk.notice().ifPresent(it -> lines.addAll(List.of(it.split(BETWEEN_NOTICES, -1))));
+        lines.remove(line);
+        lines.add(line);
+        var latest = lines.subList(Math.max(0, lines.size() - MOST_NOTICES), lines.size());
+        desk.setNotice(String.join(BETWEEN_NOTICES, latest));
+    }
+
+    @Override
+    public boolean reset() {
+        var own = options.session();
+        var home = options.folder().path().resolveSibling("");
+        var atHome =
+                new Session(
+                        own.streams(),
+                        own.terminal(),
+                        own.environment(),
+                        home,
+                        own.drivers(),
+                        own.surroundings(),
+                        own.roster());
+        var words = List.of("lesson", "reset", "--lab", home.toString());
+        return options.caller().call(atHome, words) == ExitCodes.OK;
+    }
+}

@@ -1,0 +1,35 @@
+package turtlelab.labctl.cli.room;
+
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.room.roll.Roll;
+import turtlelab.classroom.room.teacher.Order;
+import turtlelab.labctl.cli.open.Given;
+
+/** {@code labctl room dismiss}. */
+@Command(
+        name = "dismiss",
+        header = "End one seat of your room, or all of them.",
+        description = "They share no more, and their labs go on. Their rows stay, for the CSV.",
+        footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
+final class RoomDismissCommand extends RoomVerb {
+    @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")
+    private @Nullable Integer seat;
+
+    @Option(names = "--all", description = "Everybody: the class is over.")
+    private boolean all;
+
+    @Option(names = "--reason", paramLabel = "TEXT", description = "What they are told.")
+    private String reason = "";
+
+    @Override
+    void run() {
+        if (all == (seat != null)) {
+            throw Given.wrong("name one seat, or say --all");
+        }
+        int meant = seat == null ? Roll.EVERYBODY : oneSeat("seat", seat);
+        print("Dismissed " + seats(give(new Order.Dismiss(meant, reason)).seats()) + ".");
+    }
+}

@@ -1,0 +1,32 @@
+package turtlelab.labctl.cli.room;
+
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.room.message.Message;
+
+/** {@code labctl room leave}. */
+@Command(
+        name = "leave",
+        header = "Give up your seat, and share nothing any more.",
+        description = "Works also when the room is gone. Your lab and lesson go on.",
+        footer = {"%nExample:", "  labctl room leave"})
+final class RoomLeaveCommand extends RoomVerb {
+    @Parameters(arity = "0..*", paramLabel = "REASON", description = "For the teacher.")
+    private List<String> reason = List.of();
+
+    @Override
+    void run() throws InterruptedException {
+        var leave = new Message.Leave(String.join(" ", reason));
+        var membership = messenger().seat().membership();
+        messenger().forget();
+        if (membership.isEmpty()) {
+            tell("You are in no room: nothing to leave.");
+            return;
+        }
+        if (!membership.get().leave(leave, time())) {
+            tell("The room was not told; it shows your seat as away.");
+        }
+        print("You have left the room, and share nothing.");
+    }
+}

@@ -1,0 +1,22 @@
+package turtlelab.labctl.cli.room;
+
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.room.teacher.Order;
+
+/** {@code labctl room reset}. */
+@Command(
+        name = "reset",
+        header = "Ask one seat of your room to begin its lesson anew.",
+        description = "It is done without asking only where the learner has allowed that.",
+        footer = {"%nExample:", "  labctl room reset 3"})
+final class RoomResetCommand extends RoomVerb {
+    @Parameters(paramLabel = "SEAT", description = "Its number in `room show`.")
+    private int seat;
+
+    @Override
+    void run() {
+        var _ = give(new Order.Reset(oneSeat("seat", seat)));
+        print("Sent the reset to seat " + seat + ". The learner is asked, or has allowed it.");
+    }
+}

@@ -1,0 +1,36 @@
+package turtlelab.labctl.cli.room;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.room.roll.Roll;
+import turtlelab.classroom.room.teacher.Order;
+
+/** {@code labctl room say}. */
+@Command(
+        name = "say",
+        header = "Send a message to all seats of your room, or to one.",
+        description =
+                "Learners see it above their lesson, and at their next `labctl lesson`. A message"
+                        + " to one seat lowers its hand.",
+        footer = {
+            "%nExamples:",
+            "  labctl room say 'Break until eleven.'",
+            "  labctl room say --to 3 'Count the voters.'"
+        })
+final class RoomSayCommand extends RoomVerb {
+    @Parameters(arity = "1..*", paramLabel = "TEXT", description = "500 characters at most.")
+    private List<String> text = List.of();
+
+    @Option(names = "--to", paramLabel = "SEAT", description = "Its number in `room show`.")
+    private @Nullable Integer to;
+
+    @Override
+    void run() {
+        int seat = to == null ? Roll.EVERYBODY : oneSeat("--to", to);
+        var done = give(new Order.Say(seat, String.join(" ", text)));
+        print("Sent to " + (to == null ? seats(done.seats()) : "seat " + to) + ".");
+    }
+}

@@ -1,0 +1,90 @@
+package turtlelab.labctl.cli.room;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import turtlelab.classroom.room.roll.Csv;
+import turtlelab.classroom.room.roll.Row;
+import turtlelab.classroom.room.teacher.Order;
+import turtlelab.join.base.Json;
+import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.render.Table;
+
+/** {@code labctl room show}. */
+@Command(
+        name = "show",
+        header = "List the seats of your room: raised hands first, then who is stuck.",
+        description = "Works also for 24 hours after the room has closed.",
+        footer = {"%nExamples:", "  labctl room show", "  labctl room show --csv >class.csv"})
+final class RoomShowCommand extends RoomVerb {
+    @Option(names = "--csv", description = "For a spreadsheet.")
+    private boolean csv;
+
+    @Option(names = "--json", description = "For programs.")
+    private boolean json;
+
+    @Override
+    void run() {
+        if (csv && json) {
+            throw Given.wrong("choose one: --csv or --json");
+        }
+        var open = room().show();
+        var rows = open.map(Order.Shown::seats).orElseGet(this::stored);
+        if (csv) {
+            var bytes = Csv.of(rows).getBytes(UTF_8);
+            options.session().streams().out().writeBytes(bytes);
+        } else if (json) {
+            print(Json.write(open.orElse(new Order.Shown("", "", rows))));
+        } else {
+            open.ifPresent(it -> print(invitation(it.address(), it.code())));
+            table(rows).forEach(this::print);
+            rows.stream().flatMap(RoomShowCommand::remarks).forEach(this::print);
+        }
+    }
+
+    private List<Row> stored() {
+        var rows = Lessons.roll(room().store(), options).rows();
+        if (rows.isEmpty()) {
+            messenger().tidy();
+            throw closed();
+        }
+        tell("The room is closed. This is what it has stored.");
+        return rows;
+    }
+
+    private List<String> table(List<Row> rows) {
+        if (rows.isEmpty()) {
+            return List.of("Nobody has joined yet.");
+        }
+        var table =
+                new Table("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
+        rows.forEach(row -> table.row(cells(row)));
+        return table.lines(options.session().terminal().width());
+    }
+
+    private static String[] cells(Row row) {
+        var step = row.step() + (row.steps() == 0 ? "" : "/" + row.steps());
+        var since = Row.length(row.seconds());
+        var who =
+                Stream.of(
+                        String.valueOf(row.seat()),
+                        row.name().isEmpty() ? "-" : row.name(),
+                        row.state() + (row.hand() ? ", hand" : ""));
+        var where =
+                Stream.of(row.lesson(), step, since, row.attempts(), row.hints())
+                        .map(it -> row.lesson().isEmpty() ? "-" : it.toString());
+        return Stream.concat(who, where).toArray(String[]::new);
+    }
+
+    /** What is too long for a cell. */
+    private static Stream<String> remarks(Row row) {
+        var hand = "hand up for " + Row.length(row.handSeconds());
+        var asks = row.question().isEmpty() ? hand : hand + ": " + row.question();
+        return Stream.of(row.hand() ? asks : "", row.remark())
+                .filter(it -> !it.isEmpty())
+                .map(it -> "seat " + row.seat() + ": " + it);
+    }
+}

@@ -1,0 +1,118 @@
+package turtlelab.labctl.cli.room;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.room.message.RoomAddress;
+import turtlelab.classroom.room.roll.Roll;
+import turtlelab.classroom.room.roll.Row;
+import turtlelab.classroom.room.teacher.RoomServer;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lesson.Desk;
+import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.RecordingDriver;
+
+/** The verbs of learner and teacher, with a real room and a real messenger. */
+@Timeout(120)
+class RoomCommandTest {
+    @TempDir Path home;
+    private Messenger messenger;
+    private Roll roll;
+    private RoomServer server;
+
+    @BeforeEach
+    void open() throws IOException {
+        Files.writeString(home.resolve("lab.yaml"), "");
+        messenger = new Messenger(seat());
+        var room = new Messenger(new LabFolder(home.resolve(".lab"))).room();
+        roll = new Roll(room.store(), Map.of(), InstantSource.system(), new SecureRandom());
+        server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roll, room, Clock.SYSTEM);
+    }
+
+    @AfterEach
+    void close() {
+        messenger.end();
+        server.close();
+    }
+
+    private LabFolder seat() {
+        return new LabFolder(home.resolve(".lab-7"));
+    }
+
+    private Called labctl(String line) {
+        var words = line.replace("ROOM", server.address().toString()).replace("CODE", roll.code());
+        try (var driver = new RecordingDriver()) {
+            return Called.labctl(home, driver, words.split(" ", -1));
+        }
+    }
+
+    private static void await(BooleanSupplier condition) throws InterruptedException {
+        var deadline = Deadline.in(Duration.ofSeconds(90), Clock.SYSTEM);
+        assertThat(deadline.await(Duration.ofMillis(50), condition)).isTrue();
+    }
+
+    @Test
+    void aSeatJoinsAsksIsAnsweredAndLeavesNothingBehind() throws InterruptedException {
+        assertThat(labctl("room join ROOM --code CODE --name Ada --seat 7").out())
+                .contains("seat 1", "as Ada", "You share: lesson and step");
+        assertThat(labctl("room").out()).contains("You are in no room");
+        assertThat(labctl("room help Who leads? --seat 7").exitCode()).isZero();
+        assertThat(labctl("room show").out()).contains("idle, hand", ": Who leads?");
+
+        assertThat(labctl("room say --to 1 Nobody yet.").out()).contains("Sent to seat 1.");
+        await(() -> new Desk(seat()).notice().isPresent());
+        assertThat(labctl("room --seat 7").out()).contains("Nobody yet.");
+
+        assertThat(messenger.isRunning()).isTrue();
+        assertThat(labctl("down --seat 7").exitCode()).isZero();
+        assertThat(messenger.isRunning()).isFalse();
+        assertThat(messenger.seat().membership()).isPresent();
+
+        assertThat(labctl("room leave Bye. --seat 7").exitCode()).isZero();
+        assertThat(home.resolve(".lab-7-room")).doesNotExist();
+        assertThat(roll.rows()).extracting(Row::remark).containsExactly("has left: Bye.");
+        server.close();
+        assertThat(labctl("room show --csv").out()).endsWith("\r\n1,Ada,,0,0,0,0\r\n");
+    }
+
+    @Test
+    void showPrintsTheMessagesAndSendsNone() {
+        var shown = labctl("room join ROOM --code CODE --show --seat 7");
+        assertThat(shown.out()).contains("/seat/join {\"code\":", "/seat/at {\"lesson\":\"\"");
+        assertThat(roll.rows()).isEmpty();
+        assertThat(home.resolve(".lab-7-room")).doesNotExist();
+    }
+
+    @Test
+    void mistakesAreToldInOneSentence() {
+        refused("room join ROOM --code A", 2, "not the room's code");
+        refused("room join 192.0.2.1 --code A --show", 2, "no address of a local network");
+        refused("room serve --listen 0.0.0.0", 1, "name one address");
+        refused("room serve --forget --port 0", 2, "a room is open here already");
+        refused("room help", 1, "you are in no room");
+        refused("room reset 4", 1, "nobody has seat 4");
+        refused("room dismiss 0", 1, "use 1 or more");
+        refused("room say " + "x".repeat(501), 1, "shorten it to 500");
+        refused("room say hello --seat 7", 4, "no room is open");
+    }
+
+    private void refused(String line, int exitCode, String why) {
+        var called = labctl(line);
+        assertThat(called.err()).contains(why).hasLineCount(1);
+        assertThat(called.exitCode()).as(line).isEqualTo(exitCode);
+    }
+}
