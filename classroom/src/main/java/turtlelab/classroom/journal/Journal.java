@@ -53,17 +53,29 @@ public final class Journal implements Feed {
         for (var name : picture.nodes()) {
             add(new Seen(lastAt, new Event.Node(name, Event.Condition.UNKNOWN, "nobody looked")));
         }
-        add(new Seen(lastAt, new Event.Caption(earlier.isEmpty() ? "" : "Nobody looked.")));
+        if (!earlier.isEmpty()) {
+            add(new Seen(lastAt, new Event.Caption("Nobody looked.")));
+        }
     }
 
     /** Drops a state that is known already. */
-    public synchronized void tell(Event event) {
-        if (!picture.isNews(event)) {
+    public void tell(Event event) {
+        tell(List.of(event));
+    }
+
+    /** The same for events of one look, between which there is nothing to say. */
+    public synchronized void tell(List<Event> events) {
+        long last = window.last();
+        for (var event : events) {
+            var before = picture;
+            if (before.isNews(event)) {
+                note(event);
+                new Narrator(before).of(event).forEach(this::note);
+            }
+        }
+        if (window.last() == last) {
             return;
         }
-        var before = picture;
-        note(event);
-        new Narrator(before).of(event).forEach(this::note);
         var caption = new Event.Caption(new Summary(picture).text());
         if (picture.isNews(caption)) {
             note(caption);

@@ -66,10 +66,11 @@ final class Window {
         int untold = story.isEmpty() ? older.size() : older.indexOf(story.getFirst());
         var first = fold(base, older.subList(0, untold));
         var logs = fold(first, older.subList(untold, older.size())).events().stream();
+        var states = first.events().stream().filter(it -> !(it instanceof Event.Log));
         return Stream.of(
-                        at(story.isEmpty() ? detail : story, first.events().stream().filter(Window::isNoLog)),
+                        at(story.isEmpty() ? detail : story, states),
                         story.stream(),
-                        at(detail, logs.filter(it -> !isNoLog(it))),
+                        at(detail, logs.filter(Event.Log.class::isInstance)),
                         detail.stream())
                 .flatMap(Function.identity())
                 .toList();
@@ -82,10 +83,6 @@ final class Window {
             case Event.Key _, Event.Unlisted _ -> false;
             default -> true;
         };
-    }
-
-    private static boolean isNoLog(Event event) {
-        return !(event instanceof Event.Log);
     }
 
     private static Picture fold(Picture from, List<Line> lines) {

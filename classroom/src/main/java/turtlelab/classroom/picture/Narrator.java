@@ -18,7 +18,7 @@ public record Narrator(Picture before) {
                     case Event.Role role -> role(role).stream();
                     case Event.Members(var members) -> members(members);
                     case Event.Faults(var faults) -> faults(faults);
-                    case Event.Clock clock when clock.rate() != before.rate() ->
+                    case Event.Clock clock when Double.compare(clock.rate(), before.rate()) != 0 ->
                             Stream.of(moment(Topic.CLOCK, pace(clock.rate())));
                     default -> Stream.<Moment>empty();
                 };

@@ -46,6 +46,9 @@ public final class Picture {
         if (event instanceof Event.Lab lab) {
             next.keySet().removeIf(it -> !it.name().isEmpty() && !lab.nodes().contains(it.name()));
         }
+        if (event instanceof Event.Node node && node.condition() == Event.Condition.STOPPED) {
+            next.remove(new Slot(Event.Role.class, node.name())); // it ends with the process
+        }
         return new Picture(next);
     }
 

@@ -12,6 +12,9 @@ public record Summary(Picture picture) {
         if (picture.nodes().isEmpty()) {
             return "No lab is raised.";
         }
+        if (picture.nodes().stream().allMatch(it -> picture.node(it).isEmpty())) {
+            return "Nothing is known yet.";
+        }
         var leaders = picture.holders(Event.Office.LEADER);
         return switch (leaders.size()) {
             case 0 -> leaderless();
@@ -47,8 +50,16 @@ public record Summary(Picture picture) {
 
     private String leaderless() {
         long answering = picture.voters().stream().filter(picture::answers).count();
-        if (answering < needed()) {
+        long unknown =
+                picture.voters().stream()
+                        .filter(it -> picture.nodes().contains(it))
+                        .filter(it -> picture.condition(it) == Event.Condition.UNKNOWN)
+                        .count();
+        if (answering + unknown < needed()) {
             return "Nobody can write. " + sums(answering, "answers", "answer");
+        }
+        if (unknown > 0) {
+            return "Nobody is heard to lead. " + sums(answering, "answers", "answer");
         }
         return "Nobody leads. "
                 + first(Event.Office.CANDIDATE)

@@ -76,11 +76,6 @@ public final class NodeClient {
         return url;
     }
 
-    /** The same with another limit. */
-    public NodeClient within(Duration other) {
-        return new NodeClient(http, url, other, login);
-    }
-
     /** Its figures, as Prometheus reads them. */
     public Answer<String> metrics() {
         return ask(request("/metrics").GET(), response -> new Answer.Given<>(response.body()));

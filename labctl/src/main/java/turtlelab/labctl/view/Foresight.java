@@ -16,6 +16,7 @@ import turtlelab.join.quorum.Voters;
  */
 record Foresight(Picture picture) {
     private static final Set<String> CUTS = Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
+    private static final String HANDOVER = " catches up and leads in a new term. Writes wait.";
 
     /** Whether writes would go on, why, and who would take no part. */
     record Prospect(boolean safe, String sentence, List<String> without) {}
@@ -30,7 +31,7 @@ record Foresight(Picture picture) {
             case ADD -> told(QuorumGuard.addLearner(voters(), learners()), "", List.of());
             case START, RESUME -> harmless(name + " comes back with what it has, and catches up.");
             case SLOW -> harmless(slowing(name));
-            case LEAD -> harmless(name + " catches up and leads in a new term. Writes wait for it.");
+            case LEAD -> harmless(name + (leads(name) ? " leads already." : HANDOVER));
             case HEAL, HEAL_ALL -> harmless("Who was left behind catches up with the leader.");
             case PUT -> asking("It counts once a majority has it on disk.", name);
             case GET -> asking("It is answered once a majority has confirmed the leader.", name);

@@ -92,7 +92,7 @@ final class NodeClusterTest {
         var second = running.add(new TestNode(directory, 13, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Answer.Changed.class);
-        assertThat(first.healthy()).isFalse();
+        eventually(() -> !first.healthy()); // the answer may overtake Raft's own count
 
         second.start(first.entry() + "," + second.entry(), "--initial-cluster-state=existing");
         eventually(second::healthy);

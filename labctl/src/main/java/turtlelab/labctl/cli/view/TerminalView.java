@@ -98,7 +98,7 @@ final class TerminalView {
     }
 
     /** A key must not steer the terminal. */
-    private static String visible(String text) {
+    static String visible(String text) {
         return Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]")
                 .matcher(text)
                 .replaceAll(it -> "\\\\u%04x".formatted(it.group().codePointAt(0)));

@@ -39,7 +39,7 @@ final class FailedCalls {
             return Stream.empty();
         }
         var times = count == 1 ? "" : " (%d times)".formatted(count);
-        var text = "%s fails a %s%s".formatted(node, call, times);
+        var text = "%s answers with an error: %s%s".formatted(node, call, times);
         return Stream.of(new Event.Moment(Event.Topic.CLIENT, Optional.of(node), text));
     }
 
@@ -50,7 +50,7 @@ final class FailedCalls {
             var method = label(METHOD, line.group(1));
             if (!code.equals("OK") && !method.equals("Status")) { // we ask that ourselves
                 long count = (long) Json.read(line.group(2)).asDouble();
-                counts.merge(method + ": " + code, count, Long::sum);
+                counts.merge(method + ", " + code, count, Long::sum);
             }
         }
         return counts;

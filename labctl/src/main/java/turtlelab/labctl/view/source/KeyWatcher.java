@@ -45,7 +45,11 @@ final class KeyWatcher implements AutoCloseable {
 
     /** Goes on at this node, which says its revision when asked. */
     void watch(String name, NodeClient node, Supplier<Optional<Long>> revision) {
+        boolean afterAGap = watched.isEmpty();
         close();
+        if (afterAGap) { // the cluster may have been restored, and count from lower down
+            told = Math.min(told, revision.get().orElse(told));
+        }
         watched = Optional.of(name);
         rounds.add("keys", () -> revision.get().isEmpty() ? SECOND : follow(node, revision));
     }

@@ -74,8 +74,9 @@ final class LabWatcher implements AutoCloseable {
             lab.lab().nodes().stream()
                     .filter(node -> revision(node.name()).isPresent())
                     .findFirst()
-                    .ifPresent(
-                            it -> keys.watch(it.name(), lab.client(it), () -> revision(it.name())));
+                    .ifPresentOrElse(
+                            it -> keys.watch(it.name(), lab.client(it), () -> revision(it.name())),
+                            keys::close);
         }
     }
 

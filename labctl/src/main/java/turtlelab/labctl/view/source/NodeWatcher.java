@@ -1,6 +1,7 @@
 package turtlelab.labctl.view.source;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -38,7 +39,7 @@ final class NodeWatcher implements AutoCloseable {
             Supplier<LiveLab> lab,
             NodeSpec node,
             Map<Long, String> names,
-            Consumer<Event> listener) {
+            Consumer<List<Event>> listener) {
         this.lab = lab;
         this.node = node;
         this.names = names;
@@ -57,7 +58,7 @@ final class NodeWatcher implements AutoCloseable {
                 "figures",
                 () -> {
                     var page = lab.get().client(node).metrics().found();
-                    page.ifPresent(it -> failures.since(it).forEach(listener));
+                    page.ifPresent(it -> listener.accept(List.copyOf(failures.since(it))));
                     return FIGURES;
                 });
     }

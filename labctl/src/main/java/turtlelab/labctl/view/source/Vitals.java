@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Event.Condition;
 import turtlelab.drivers.api.NodeProcess;
@@ -19,7 +20,7 @@ final class Vitals {
 
     private final String name;
     private final Clock time;
-    private final Consumer<Event> listener;
+    private final Consumer<List<Event>> listener;
     private Optional<Condition> absence = Optional.empty();
     private Optional<NodeStatus> status = Optional.empty();
     private Optional<Long> heard = Optional.empty();
@@ -27,7 +28,7 @@ final class Vitals {
     private boolean knowsALeader;
     private boolean wasAsked;
 
-    Vitals(String name, Clock time, Consumer<Event> listener) {
+    Vitals(String name, Clock time, Consumer<List<Event>> listener) {
         this.name = name;
         this.time = time;
         this.listener = listener;
@@ -45,10 +46,10 @@ final class Vitals {
         if (hasLens()) {
             return;
         }
-        listener.accept(
+        take(
+                new Event.Role(name, office(now), now.term(), leader, Optional.empty()),
                 new Event.Log(
                         name, Optional.empty(), now.commitIndex(), now.appliedIndex(), List.of()));
-        take(new Event.Role(name, office(now), now.term(), leader, Optional.empty()));
     }
 
     /** It has not told its status. */
@@ -66,6 +67,7 @@ final class Vitals {
             heard = Optional.empty();
             seenByLens = Optional.empty();
             status = Optional.empty();
+            wasAsked = true;
         }
         report();
     }
@@ -86,24 +88,31 @@ final class Vitals {
                 .map(NodeStatus::revision);
     }
 
-    private void take(Event.Role role) {
+    private void take(Event.Role role, Event... more) {
         heard = Optional.of(time.nanos());
         knowsALeader = role.leader().isPresent();
-        listener.accept(role);
-        report();
+        var told = Stream.concat(Stream.of(role), Stream.of(more));
+        listener.accept(Stream.concat(told, state().stream()).toList());
     }
 
     /** Says what is known now: silence changes that, too. */
     synchronized void report() {
+        state().ifPresent(it -> listener.accept(List.of(it)));
+    }
+
+    /** Empty until the first question has had its time. */
+    private Optional<Event> state() {
         if (absence.isPresent()) {
-            listener.accept(new Event.Node(name, absence.get(), ""));
-        } else if (isFresh(heard)) {
+            return Optional.of(new Event.Node(name, absence.get(), ""));
+        }
+        if (isFresh(heard)) {
             var complaint = complaint();
             var condition = complaint.isEmpty() ? Condition.HEALTHY : Condition.UNHEALTHY;
-            listener.accept(new Event.Node(name, condition, complaint));
-        } else if (wasAsked || heard.isPresent()) {
-            listener.accept(new Event.Node(name, Condition.UNKNOWN, "it does not answer"));
+            return Optional.of(new Event.Node(name, condition, complaint));
         }
+        return wasAsked || heard.isPresent()
+                ? Optional.of(new Event.Node(name, Condition.UNKNOWN, "it does not answer"))
+                : Optional.empty();
     }
 
     private String complaint() {

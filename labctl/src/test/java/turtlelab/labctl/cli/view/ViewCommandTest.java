@@ -1,0 +1,58 @@
+package turtlelab.labctl.cli.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.join.base.Clock;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.RecordingDriver;
+
+class ViewCommandTest {
+    @TempDir Path folder;
+
+    private Called view(String line) {
+        var words = ("view " + line).split(" ", -1);
+        return Called.labctl(folder, new RecordingDriver(), Clock.SYSTEM, words);
+    }
+
+    @Test
+    void withoutALabItSaysSoAndLeavesNothing() {
+        var view = view("--terminal --for 1s");
+
+        assertThat(view.out()).matches("\\d\\d:\\d\\d:\\d\\d No lab is raised.\n");
+        assertThat(folder.resolve(".lab")).doesNotExist();
+    }
+
+    @Test
+    void aPortThatIsTakenIsNamed() throws IOException {
+        try (var taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            var view = view("--port " + taken.getLocalPort());
+
+            assertThat(view.exitCode()).isEqualTo(ExitCodes.UNAVAILABLE);
+            assertThat(view.err()).contains(":" + taken.getLocalPort()).hasLineCount(1);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--terminal --json, choose one", "--json --port 1, choose one", "--port 70000, 65535"})
+    void optionsThatMakeNoSenseAreRefused(String options, String cure) {
+        var view = view(options);
+
+        assertThat(view.exitCode()).isEqualTo(ExitCodes.USAGE);
+        assertThat(view.err()).contains(cure);
+    }
+
+    @Test
+    void aKeyCannotSteerTheTerminal() {
+        assertThat(TerminalView.visible("a\033[2J\n" + Character.toString(0x202e) + "ü"))
+                .isEqualTo("a\\u001b[2J\\u000a\\u202eü");
+    }
+}

@@ -1,0 +1,106 @@
+package turtlelab.labctl.view;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Event.Condition;
+import turtlelab.classroom.event.Event.Office;
+import turtlelab.classroom.hand.Deed;
+import turtlelab.classroom.hand.Deed.Verb;
+import turtlelab.classroom.hand.Hands;
+import turtlelab.classroom.hand.Hands.Ending;
+import turtlelab.classroom.journal.Journal;
+import turtlelab.join.base.HandClock;
+
+class LabHandsTest {
+    private static final String GUARD = "labctl: it takes the quorum. Say --force if you mean it.";
+
+    private final Journal journal =
+            new Journal(InstantSource.system(), new HandClock(), Duration.ZERO, _ -> {});
+    private final List<String> ran = new ArrayList<>();
+    private final LabHands hands = new LabHands(journal, name -> "http://" + name, this::run);
+
+    private LabHands.Ran run(List<String> words) {
+        ran.add(String.join(" ", words));
+        return words.contains("isolate") && !words.contains("--force")
+                ? new LabHands.Ran(2, GUARD + "\n")
+                : new LabHands.Ran(0, "done");
+    }
+
+    @BeforeEach
+    void threeTurtlesOfWhichTheFirstLeads() {
+        var names = List.of("t1", "t2", "t3");
+        journal.tell(new Event.Lab("turtled", "local", names));
+        journal.tell(
+                new Event.Members(
+                        names.stream().map(it -> new Event.Member("a" + it, it, false, true)).toList()));
+        for (var name : names) {
+            var office = name.equals("t1") ? Office.LEADER : Office.FOLLOWER;
+            journal.tell(new Event.Role(name, office, 2, Optional.of("t1"), Optional.empty()));
+            journal.tell(new Event.Node(name, Condition.HEALTHY, ""));
+        }
+    }
+
+    private Hands.Forecast whatIf(Verb verb, String... words) {
+        return hands.whatIf(new Deed(verb, List.of(words)));
+    }
+
+    @Test
+    void aForecastRunsNothingAndShowsTheCommand() {
+        var forecast = whatIf(Verb.KILL, "t1");
+
+        assertThat(forecast.command()).isEqualTo("labctl kill t1");
+        assertThat(forecast.safe()).isTrue();
+        assertThat(forecast.sentence()).contains("Afterwards 2 are", "elect a new leader");
+        assertThat(ran).isEmpty();
+    }
+
+    @Test
+    void whatTakesTheQuorumIsNotSafe() {
+        journal.tell(new Event.Node("t3", Condition.STOPPED, ""));
+
+        assertThat(whatIf(Verb.PAUSE, "t2").safe()).isFalse();
+        assertThat(whatIf(Verb.CUT, "t1", "t2").safe()).isFalse();
+        assertThat(whatIf(Verb.REMOVE, "t2").safe()).isFalse();
+        assertThat(whatIf(Verb.REMOVE, "t3").safe()).isTrue();
+        assertThat(whatIf(Verb.KILL, "t3").safe()).isTrue();
+    }
+
+    @Test
+    void membersAreChangedAtTheLeaderAndByTheirIds() {
+        assertThat(whatIf(Verb.LEAD, "t2").command())
+                .isEqualTo("labctl ctl --endpoints http://t1 move-leader at2");
+    }
+
+    @Test
+    void aKeyIsNeverTakenForAnOptionNorForWordsOfAShell() {
+        assertThat(whatIf(Verb.PUT, "t2", "--seat", "a; b").command())
+                .isEqualTo("labctl ctl --endpoints http://t2 put -- --seat 'a; b'");
+    }
+
+    @Test
+    void aNameThatIsNoNodeRunsNothing() throws InterruptedException {
+        var outcome = hands.perform(new Deed(Verb.ISOLATE, List.of("all")), Optional.empty());
+
+        assertThat(outcome.said()).isEqualTo("the lab has no node all");
+        assertThat(ran).isEmpty();
+    }
+
+    @Test
+    void onlyTheGuardsOwnSentenceForcesAFault() throws InterruptedException {
+        var deed = new Deed(Verb.ISOLATE, List.of("t2"));
+
+        assertThat(hands.perform(deed, Optional.of("yes")))
+                .isEqualTo(new Hands.Outcome("labctl fault add isolate t2", Ending.REFUSED, GUARD));
+        assertThat(ran).noneMatch(it -> it.contains("--force"));
+        assertThat(hands.perform(deed, Optional.of(GUARD)).ending()).isEqualTo(Ending.DONE);
+        assertThat(ran).endsWith("fault add isolate t2 --force");
+    }
+}

@@ -1,0 +1,107 @@
+package turtlelab.labctl.view.source;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.journal.Journal;
+import turtlelab.ctl.RealEtcd;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.fault.Kill;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.action.Down;
+import turtlelab.labctl.lab.action.Start;
+import turtlelab.labctl.lab.action.Up;
+import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.stage.TestLabs;
+
+/** On a real etcd, which has no lens: all that is seen here is seen from outside. */
+class LookoutTest {
+    private static final Duration LIMIT = Duration.ofSeconds(60);
+
+    private final List<Event> seen = new CopyOnWriteArrayList<>();
+    private final Journal journal =
+            new Journal(
+                    InstantSource.system(),
+                    Clock.SYSTEM,
+                    Duration.ofMillis(50),
+                    it -> seen.add(it.event()));
+
+    @TempDir Path folder;
+
+    @Test
+    void aLabIsFollowedFromBeforeItIsRaisedUntilItIsDown() throws InterruptedException {
+        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd is not installed");
+        var state = new LabFolder(folder.resolve(".lab"));
+        var lab = LiveLab.on(TestLabs.threeTurtles(171).withNodes(1), state);
+        Supplier<Optional<LiveLab>> raised = () -> state.raised().map(_ -> lab);
+        try (var _ = new Lookout(raised, journal, Clock.SYSTEM, List.of())) {
+            await(() -> seen.contains(new Event.Caption("No lab is raised.")));
+            try {
+                new Up(lab, Progress.silent(), LIMIT).run();
+                await(() -> journal.picture().member("turtle1").isPresent());
+                keysAreToldAndAFloodIsCounted(lab);
+                aNodeThatWasKilledIsFoundAgain(lab);
+            } finally {
+                new Down(lab, Progress.silent(), Duration.ofSeconds(5)).run();
+            }
+            await(() -> journal.picture().nodes().isEmpty());
+        }
+    }
+
+    private void keysAreToldAndAFloodIsCounted(LiveLab lab) throws InterruptedException {
+        put(lab, "long", "x".repeat(100));
+        var cut = Optional.of("x".repeat(KeyWatcher.SHOWN) + "…");
+        await(() -> seen.contains(new Event.Key(2, "long", cut, false)));
+
+        for (int i = 0; i < 20; i++) {
+            put(lab, "large", "x".repeat(1_200_000));
+        }
+        put(lab, "last", "v");
+        await(() -> has("last"));
+        long listed = seen.stream().filter(Event.Key.class::isInstance).count();
+        long counted =
+                seen.stream().mapToLong(it -> it instanceof Event.Unlisted(long n) ? n : 0).sum();
+        assertThat(listed + counted).isEqualTo(22);
+    }
+
+    private void aNodeThatWasKilledIsFoundAgain(LiveLab lab) throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        new Kill(lab, nodes.getFirst()).strike();
+        await(() -> journal.picture().condition("turtle1") == Event.Condition.STOPPED);
+
+        new Start(lab, Progress.silent(), LIMIT).run(nodes);
+        put(lab, "again", "v");
+        await(() -> has("again") && journal.picture().leader().isPresent());
+    }
+
+    private boolean has(String key) {
+        return seen.stream().anyMatch(it -> it instanceof Event.Key told && told.key().equals(key));
+    }
+
+    private static void put(LiveLab lab, String key, String value) {
+        var node = new NodeClient(NodeClient.transport(), lab.endpoints(), LIMIT);
+        assertThat(new KeyValueClient(node).put(key, value).found()).isPresent();
+    }
+
+    private void await(BooleanSupplier condition) throws InterruptedException {
+        var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
+        for (long last = 0; !condition.getAsBoolean(); last = journal.news(last).last()) {
+            assertThat(deadline.isOver()).as("over, after %s", seen).isFalse();
+        }
+    }
+}
