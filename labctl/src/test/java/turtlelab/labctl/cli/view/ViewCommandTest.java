@@ -37,7 +37,7 @@ class ViewCommandTest {
             var view = view("--port " + taken.getLocalPort());
 
             assertThat(view.exitCode()).isEqualTo(ExitCodes.UNAVAILABLE);
-            assertThat(view.err()).contains(":" + taken.getLocalPort()).hasLineCount(1);
+            assertThat(view.err()).contains("port " + taken.getLocalPort()).hasLineCount(1);
         }
     }
 
