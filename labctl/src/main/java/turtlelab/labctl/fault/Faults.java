@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Deadline;
@@ -33,9 +34,11 @@ public final class Faults {
         this.blows = new Blows(lab, progress);
     }
 
-    /** The oldest first. */
+    /** The oldest first; without the hidden ones. */
     public List<Fault> inForce() {
-        return book.read().faults().stream().filter(it -> !blows.isUndone(it)).toList();
+        return book.read().faults().stream()
+                .filter(it -> !it.hidden() && !blows.isUndone(it))
+                .toList();
     }
 
     /**
@@ -44,11 +47,22 @@ public final class Faults {
      * @param force whether it may take the quorum; else that is a {@link QuorumAtStake}
      */
     public Fault add(Wish wish, boolean force) throws InterruptedException {
+        return add(wish, force, UnaryOperator.identity());
+    }
+
+    /** Strikes a fault that no list shows, and that is healed only by who can name it. */
+    public void hide(Wish wish) throws InterruptedException {
+        var _ = add(wish, true, Fault::hide);
+    }
+
+    private Fault add(Wish wish, boolean force, UnaryOperator<Fault> manner)
+            throws InterruptedException {
         new Means(lab).require(wish);
         try (var _ = Turn.await(lab)) {
             end(it -> it.isOverAt(Book.now()) || blows.isUndone(it));
             var aim = new Aim(lab, book.climate());
-            var fault = aim.cast(wish).fault(wish, book.read().lastId() + 1, Book.now());
+            int id = book.read().lastId() + 1;
+            var fault = manner.apply(aim.cast(wish).fault(wish, id, Book.now()));
             if (!force && !wish.isForced()) {
                 aim.checkQuorum(fault);
             }

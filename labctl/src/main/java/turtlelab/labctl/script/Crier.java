@@ -59,7 +59,7 @@ public final class Crier implements AutoCloseable {
             }
         }
         for (var fault : now) {
-            if (known.putIfAbsent(fault.id(), fault) == null) {
+            if (!fault.hidden() && known.putIfAbsent(fault.id(), fault) == null) {
                 listener.accept(new News(time.since(begun), fault, false));
             }
         }

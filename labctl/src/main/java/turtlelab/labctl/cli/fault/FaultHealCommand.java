@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.fault;
 
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -12,6 +13,9 @@ import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.fault.kind.Fault;
+import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.labctl.fault.kind.Misspoken;
+import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl fault heal}. */
 @Command(
@@ -19,17 +23,23 @@ import turtlelab.labctl.fault.kind.Fault;
         header = "End faults, and bring their nodes back.",
         description =
                 "Killed nodes start, paused ones go on; one whose files were damaged is replaced by"
-                        + " a new member. The only fault in force needs no number.",
-        footer = {"%nExamples:", "  labctl fault heal 2", "  labctl fault heal --all"})
+                        + " a new member. The only fault in force needs no number. What an incident"
+                        + " has broken is healed only by its kind and its node.",
+        footer = {
+            "%nExamples:",
+            "  labctl fault heal 2",
+            "  labctl fault heal delay turtle1",
+            "  labctl fault heal --all"
+        })
 final class FaultHealCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "ID",
-            description = "Numbers, as `labctl fault list` shows them.")
-    private List<Integer> ids = List.of();
+            paramLabel = "WHICH",
+            description = "Numbers, as `labctl fault list` shows them; or a kind and a node.")
+    private List<String> words = List.of();
 
     @Option(names = "--all", description = "All of them.")
     private boolean all;
@@ -37,26 +47,41 @@ final class FaultHealCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.raised();
-        check(new Book(lab.lodge()).read());
+        var which = isByName() ? named(lab) : numbered(new Book(lab.lodge()).read());
         if (lab.lodge().isDeserted()) {
             lab.lodge().summon();
         }
         List<Fault> healed;
         try (var progress = options.session().progress("`labctl fault heal --all` goes on.")) {
-            healed =
-                    new Faults(lab, progress)
-                            .heal(it -> all || ids.isEmpty() || ids.contains(it.id()));
+            healed = new Faults(lab, progress).heal(which);
         }
         var out = options.session().streams().out();
         healed.forEach(it -> out.printf("fault %d is healed: %s%n", it.id(), it.words()));
         if (healed.isEmpty()) {
-            out.println("Nothing was left to heal.");
+            out.println(isByName() ? "No such fault is in force." : "Nothing was left to heal.");
         }
         return ExitCodes.OK;
     }
 
-    private void check(Book.Page page) {
-        if (!all && ids.isEmpty() && page.faults().size() > 1) {
+    private boolean isByName() {
+        return !words.stream().allMatch(it -> it.matches("[-+]?[0-9]{1,9}"));
+    }
+
+    private Predicate<Fault> named(LiveLab lab) {
+        if (all || words.size() != 2) {
+            throw Given.wrong(
+                    "name numbers of `labctl fault list`, or one kind and one node: `labctl fault"
+                            + " heal delay turtle1`");
+        }
+        var kind = Misspoken.oneOf("fault", words.getFirst(), List.of(Kind.values()));
+        var node = lab.lab().node(words.getLast()).name();
+        return it -> it.kind() == kind && it.centresOn(node);
+    }
+
+    private Predicate<Fault> numbered(Book.Page page) {
+        var ids = words.stream().map(Integer::valueOf).toList();
+        long listed = page.faults().stream().filter(it -> !it.hidden()).count();
+        if (!all && ids.isEmpty() && listed > 1) {
             throw Given.wrong(
                     "several faults are in force: name one of `labctl fault list`, or say --all");
         }
@@ -66,5 +91,6 @@ final class FaultHealCommand implements Callable<Integer> {
                         "there was never a fault %d: see `labctl fault list`".formatted(id));
             }
         }
+        return it -> !it.hidden() && (all || ids.isEmpty() || ids.contains(it.id()));
     }
 }

@@ -86,13 +86,13 @@ public final class UpCommand implements Callable<Integer> {
         try (var progress = session.progress(BROKEN_OFF)) {
             SetOptions.remarks(lab.lab(), session.environment()).forEach(progress::note);
             new Book(lab.lodge())
-                    .climate()
-                    .faults()
-                    .forEach(
-                            it ->
-                                    progress.note(
-                                            PrintedFaults.line(it, Book.now())
-                                                    + ": see `labctl fault heal`"));
+                    .climate().faults().stream()
+                            .filter(it -> !it.hidden())
+                            .forEach(
+                                    it ->
+                                            progress.note(
+                                                    PrintedFaults.line(it, Book.now())
+                                                            + ": see `labctl fault heal`"));
             if (from != null) {
                 new Restore(lab, progress).from(session.folder().resolve(from));
             }

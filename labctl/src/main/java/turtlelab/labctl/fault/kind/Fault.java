@@ -1,5 +1,6 @@
 package turtlelab.labctl.fault.kind;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 import turtlelab.labctl.relay.Link;
 
@@ -8,6 +9,7 @@ import turtlelab.labctl.relay.Link;
  * which all processes share.
  *
  * @param words what it is, for people
+ * @param hidden whether it is the secret of an incident: no list shows it
  */
 public record Fault(
         int id,
@@ -17,7 +19,8 @@ public record Fault(
         List<Link> links,
         Dose dose,
         long since,
-        long until) {
+        long until,
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden) {
 
     public static final long FOR_EVER = Long.MAX_VALUE;
 
@@ -28,13 +31,37 @@ public record Fault(
      */
     public record Dose(double amount, long jitterMillis, long everyMillis) {}
 
+    /** One that everybody may see. */
+    public Fault(
+            int id,
+            Kind kind,
+            String words,
+            List<String> nodes,
+            List<Link> links,
+            Dose dose,
+            long since,
+            long until) {
+        this(id, kind, words, nodes, links, dose, since, until, false);
+    }
+
+    /** The same as a secret. */
+    public Fault hide() {
+        return new Fault(id, kind, words, nodes, links, dose, since, until, true);
+    }
+
+    /** Whether it is a fault of this node, or of this node's links and no others. */
+    public boolean centresOn(String node) {
+        return nodes.contains(node)
+                || (!links.isEmpty() && links.stream().allMatch(it -> it.touches(node)));
+    }
+
     public boolean isOverAt(long now) {
         return now >= until;
     }
 
     /** The same, with its time up whatever a clock says. */
     public Fault over() {
-        return new Fault(id, kind, words, nodes, links, dose, since, 0);
+        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden);
     }
 
     /** The number of the beat of its rhythm, from 0. */
