@@ -81,6 +81,11 @@ public final class NodeClient {
         return ask(request("/metrics").GET(), response -> new Answer.Given<>(response.body()));
     }
 
+    /** What the v2 API says of this key, which begins with a slash. */
+    public Answer<JsonNode> v2(String key) {
+        return ask(request("/v2/keys" + key).GET(), expecting(OK, json -> json));
+    }
+
     /** Calls the gateway for an answer that has no end. */
     InputStream stream(String path, Map<String, ?> body) throws IOException, InterruptedException {
         var request = post(path, body);
@@ -193,7 +198,7 @@ public final class NodeClient {
     }
 
     /** Calls the v3 JSON gateway. */
-    <T> Answer<T> call(String path, Map<String, ?> body, Function<JsonNode, T> reader) {
+    public <T> Answer<T> call(String path, Map<String, ?> body, Function<JsonNode, T> reader) {
         var answer = ask(post(path, body), expecting(OK, reader));
         if (!wantsAUser(answer)) {
             return answer;

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -17,6 +18,7 @@ import turtlelab.labctl.cli.open.PrintedFaults;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.fault.Means;
 import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.labctl.incident.Dossier;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.render.Table;
 import turtlelab.labctl.script.RandomScript;
@@ -32,6 +34,9 @@ import turtlelab.labctl.script.Shelf;
             "  labctl fault list --kinds --engine etcd"
         })
 final class FaultListCommand implements Callable<Integer> {
+    private static final String SECRET =
+            "What the incident has broken is not listed. `labctl fault heal KIND NODE` repairs a"
+                    + " link or a clock that you can name.";
 
     @Mixin private final LabOptions options = new LabOptions();
 
@@ -58,6 +63,9 @@ final class FaultListCommand implements Callable<Integer> {
         var lab = options.raised();
         new Faults(lab, Progress.silent()).inForce().forEach(it -> all.add(PrintedFaults.json(it)));
         var lines = PrintedFaults.lines(lab);
+        if (new Dossier(lab.folder()).isAtHome()) {
+            return Stream.concat(lines.stream(), Stream.of(SECRET)).toList();
+        }
         return lines.isEmpty() ? List.of("No fault is in force.") : lines;
     }
 

@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.dns.Publication;
+import turtlelab.labctl.incident.Dossier;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.Down;
 
@@ -23,6 +24,8 @@ import turtlelab.labctl.lab.action.Down;
 public final class DownCommand implements Callable<Integer> {
 
     private static final String BROKEN_OFF = "What is left stays recorded: `labctl down` goes on.";
+    private static final String STILL_OPEN =
+            "An incident is still open: `labctl incident finish --give-up` ends it.";
 
     @Mixin private final LabOptions options = new LabOptions();
 
@@ -43,6 +46,12 @@ public final class DownCommand implements Callable<Integer> {
                     .streams()
                     .err()
                     .println("No lab is raised: nothing to remove." + options.seats());
+        }
+        var incident = new Dossier(options.folder());
+        if (incident.isOpen()) {
+            options.session().streams().err().println(STILL_OPEN);
+        } else {
+            incident.discard();
         }
         return ExitCodes.OK;
     }

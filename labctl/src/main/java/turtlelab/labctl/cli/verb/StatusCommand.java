@@ -12,6 +12,7 @@ import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.Nodes;
 import turtlelab.labctl.cli.open.Printed;
 import turtlelab.labctl.cli.open.PrintedFaults;
+import turtlelab.labctl.incident.Dossier;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Look;
 
@@ -72,7 +73,9 @@ public final class StatusCommand implements Callable<Integer> {
         Printed.table(look, terminal).forEach(out::println);
         out.print(Printed.settings(lab.lab()));
         PrintedFaults.lines(lab).forEach(out::println);
-        out.print(Printed.room(look));
+        if (!new Dossier(lab.folder()).isAtHome()) { // there the learner finds the cure
+            out.print(Printed.room(look));
+        }
         out.flush();
     }
 }

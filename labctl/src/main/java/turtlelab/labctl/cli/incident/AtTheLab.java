@@ -1,0 +1,56 @@
+package turtlelab.labctl.cli.incident;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.util.HashMap;
+import java.util.List;
+import turtlelab.join.base.Streams;
+import turtlelab.labctl.cli.open.Caller;
+import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.open.Session;
+import turtlelab.labctl.incident.plot.Verbs;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.render.Terminal;
+
+/** Runs labctl's verbs at one lab, whatever the user's variables say of other clusters. */
+record AtTheLab(Caller caller, Session session) implements Verbs {
+
+    /** At this lab, speaking through these streams. */
+    static AtTheLab of(LabOptions options, LabFolder folder, Streams streams) {
+        var own = options.session();
+        var environment = new HashMap<>(own.environment());
+        environment.keySet().removeIf(it -> it.startsWith("ETCDCTL_") || it.equals(Seat.VARIABLE));
+        folder.seat().ifPresent(it -> environment.put(Seat.VARIABLE, it.toString()));
+        var session =
+                new Session(
+                        streams,
+                        streams.equals(own.streams()) ? own.terminal() : Terminal.none(),
+                        environment,
+                        folder.path().resolveSibling(""),
+                        own.drivers(),
+                        own.surroundings(),
+                        own.roster());
+        return new AtTheLab(options.caller(), session);
+    }
+
+    /** Streams that write into this, and have nothing to read. */
+    static Streams into(ByteArrayOutputStream transcript) {
+        var out = new PrintStream(transcript, true, UTF_8);
+        return new Streams(InputStream.nullInputStream(), out, out);
+    }
+
+    @Override
+    public int run(List<String> words) {
+        return caller.call(session, words);
+    }
+
+    /** The same, after printing the command. */
+    int type(List<String> words) {
+        session.streams().out().println("$ labctl " + String.join(" ", words));
+        return run(words);
+    }
+}

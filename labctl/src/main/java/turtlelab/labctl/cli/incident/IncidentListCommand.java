@@ -1,0 +1,41 @@
+package turtlelab.labctl.cli.incident;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.List;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import turtlelab.classroom.incident.Catalogue;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.render.Table;
+
+/** {@code labctl incident list}. */
+@Command(
+        name = "list",
+        header = "Show the incidents, as the pager tells them.",
+        footer = {"%nExample:", "  labctl incident list"})
+final class IncidentListCommand implements Callable<Integer> {
+    @Mixin private final ThisRun run = new ThisRun();
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() {
+        var table = new Table("NAME", "PAR", "THE PAGER SAYS");
+        var all = JsonNodeFactory.instance.arrayNode();
+        for (var incident : Catalogue.all()) {
+            table.row(incident.name(), incident.par().toString(), incident.headline());
+            all.addObject()
+                    .put("name", incident.name())
+                    .put("headline", incident.headline())
+                    .put("parSeconds", incident.par().millis() / 1000)
+                    .put("parSteps", incident.par().steps());
+        }
+        (json ? List.of(all.toPrettyString()) : table.lines(run.session().terminal().width()))
+                .forEach(run::print);
+        return ExitCodes.OK;
+    }
+}

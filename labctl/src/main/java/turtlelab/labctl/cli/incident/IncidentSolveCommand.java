@@ -1,0 +1,35 @@
+package turtlelab.labctl.cli.incident;
+
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.open.LabOptions;
+
+/** {@code labctl incident solve}. */
+@Command(
+        name = "solve",
+        header = "Watch labctl repair the incident; that costs all points.",
+        description =
+                "It types the commands that repair the incident's own cause. What you have broken"
+                    + " besides is yours to mend first.",
+        footer = {"%nExample:", "  labctl incident solve && labctl incident finish"})
+final class IncidentSolveCommand implements Callable<Integer> {
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Override
+    public Integer call() throws InterruptedException {
+        var pager = new Pager(options, false);
+        var verbs = AtTheLab.of(options, options.folder(), options.session().streams());
+        var left = pager.duty().solve(verbs::type);
+        if (left.isPresent()) {
+            throw new LabFailure(
+                    LabFailure.Kind.UNHEALTHY,
+                    left.get()
+                            + " See `labctl status`, or run `labctl incident finish --give-up`.");
+        }
+        pager.print("Repaired. `labctl incident finish` tells what it was.");
+        return ExitCodes.OK;
+    }
+}

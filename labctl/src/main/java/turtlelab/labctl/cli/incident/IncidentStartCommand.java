@@ -1,0 +1,93 @@
+package turtlelab.labctl.cli.incident;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.incident.Catalogue;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.incident.Belongings;
+import turtlelab.labctl.incident.Staging;
+
+/** {@code labctl incident start}. */
+@Command(
+        name = "start",
+        header = "Raise a cluster in trouble, and start the clock.",
+        description =
+                "The incident gets a new lab: three turtled, as processes of this machine. A lab"
+                    + " that stands is taken down, unless it holds keys of yours.",
+        footer = {
+            "%nExamples:",
+            "  labctl incident start molasses",
+            "  labctl incident start --random --replace"
+        })
+final class IncidentStartCommand implements Callable<Integer> {
+    private static final String BROKEN_OFF = "`labctl down` removes what was made.";
+
+    @Mixin private final LabOptions options = new LabOptions();
+
+    @Parameters(arity = "0..1", paramLabel = "NAME", description = "See `labctl incident list`.")
+    private String name = "";
+
+    @Option(
+            names = "--random",
+            description = "One by chance, whose name stays a secret; also when none is named.")
+    private boolean random;
+
+    @Option(
+            names = "--replace",
+            description = "Take the lab down whatever it holds, and drop an open incident.")
+    private boolean replace;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (random && !name.isEmpty()) {
+            throw Given.wrong("name an incident or say --random, not both");
+        }
+        var chance = new SecureRandom();
+        var all = Catalogue.all();
+        var incident = name.isEmpty() ? all.get(chance.nextInt(all.size())) : Pager.named(name);
+        var transcript = new ByteArrayOutputStream();
+        var verbs = AtTheLab.of(options, options.folder(), AtTheLab.into(transcript));
+        try (var progress = options.session().progress(BROKEN_OFF)) {
+            if (isToBeCleared()) {
+                progress.note("Taking down the lab that stands.");
+                if (verbs.run(List.of("down")) != ExitCodes.OK) {
+                    throw new LabFailure(
+                            LabFailure.Kind.UNAVAILABLE, transcript.toString(UTF_8).strip());
+                }
+            }
+            new Staging(options.planned(Optional.empty()), verbs, chance)
+                    .start(incident, name.isEmpty(), progress);
+        }
+        new Pager(options, json).status();
+        return ExitCodes.OK;
+    }
+
+    private boolean isToBeCleared() throws InterruptedException {
+        var lab = options.ifRaised();
+        var worth =
+                lab.isEmpty() || replace
+                        ? Optional.<String>empty()
+                        : new Belongings(lab.get()).worth();
+        if (worth.isPresent()) {
+            throw new LabFailure(
+                    LabFailure.Kind.REFUSED,
+                    worth.get() + ": say --replace to take the lab down, with all its data");
+        }
+        return lab.isPresent();
+    }
+}

@@ -1,0 +1,80 @@
+package turtlelab.labctl.incident;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.incident.plot.Plot;
+import turtlelab.labctl.incident.plot.Scene;
+import turtlelab.labctl.incident.shop.Ledger;
+import turtlelab.labctl.incident.shop.Order;
+import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.look.NodeReport;
+
+/**
+ * Whether an incident is over.
+ *
+ * @param trouble the first thing that is wrong with the service, as a sentence that does not name
+ *     the cause
+ * @param lost acknowledged orders that a healthy node lacks; looked for only without other trouble
+ */
+public record Examination(Optional<String> trouble, List<Order> lost) {
+    private static final int LEAST_VOTERS = 3;
+
+    static Examination failed(String trouble) {
+        return new Examination(Optional.of(trouble), List.of());
+    }
+
+    static Examination of(Plot plot, Scene scene) throws InterruptedException {
+        var look = Look.settled(scene.lab());
+        var healthy =
+                look.reports().stream()
+                        .filter(NodeReport::isHealthy)
+                        .map(NodeReport::node)
+                        .toList();
+        if (healthy.stream().noneMatch(it -> scene.store(it).put("shop/open", "yes"))) {
+            return failed("Service is not back: no turtle acknowledges a write.");
+        }
+        var trouble = plot.unrepaired(scene).or(() -> weakness(scene, look, healthy));
+        return trouble.isPresent() ? failed(trouble.get()) : ofOrders(scene, healthy);
+    }
+
+    private static Optional<String> weakness(Scene scene, Look look, List<NodeSpec> healthy) {
+        var witness = scene.lab().client(healthy.getFirst());
+        int members = witness.members().found().map(List::size).orElse(0);
+        int learners = witness.learners().found().map(List::size).orElse(0);
+        if (!look.allMembersHealthy() || healthy.size() < members) {
+            return Optional.of("Writes are acknowledged, but not every member is healthy.");
+        }
+        return members - learners < LEAST_VOTERS
+                ? Optional.of(
+                        "Writes are acknowledged, but it takes three voters to bear a failure.")
+                : Optional.empty();
+    }
+
+    private static Examination ofOrders(Scene scene, List<NodeSpec> healthy) {
+        var acknowledged = new Ledger(scene.books()).orders();
+        var lost = new TreeMap<Integer, Order>();
+        for (var node : healthy) {
+            var lacks = scene.store(node).lacks(acknowledged);
+            if (lacks.isEmpty()) {
+                return failed("Service is not back: %s serves no read.".formatted(node.name()));
+            }
+            lacks.get().forEach(it -> lost.put(it.number(), it));
+        }
+        return new Examination(Optional.empty(), List.copyOf(lost.values()));
+    }
+
+    public boolean isPassed() {
+        return trouble.isEmpty() && lost.isEmpty();
+    }
+
+    /** What is wrong, where it is not passed. */
+    String sentence(Path ledger) {
+        return trouble.orElseGet(
+                () ->
+                        "Service is back, but it lacks %d of the acknowledged writes in %s, first %s."
+                                .formatted(lost.size(), ledger, lost.getFirst().key()));
+    }
+}

@@ -1,0 +1,89 @@
+package turtlelab.labctl.incident.shop;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.Tree;
+import turtlelab.drivers.local.Detached;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.Lodge;
+import turtlelab.labctl.lab.background.OwnJava;
+
+/** The canary's folder and process. It is in the warden's lodge, so it goes with the lab. */
+public final class Perch {
+    private static final Duration WAKING = Duration.ofSeconds(60);
+    private static final Duration ENDING = Duration.ofSeconds(10);
+    private static final Duration PAUSE = Duration.ofMillis(20);
+
+    private final LabFolder folder;
+    private final Path path;
+
+    public Perch(LabFolder folder) {
+        this.folder = folder;
+        this.path = new Lodge(folder).path().resolve("canary");
+    }
+
+    /**
+     * Starts the canary unless it runs, and returns when it is about to order.
+     *
+     * @param books the folder of its ledger and cache
+     */
+    public void summon(Path books, String firstNode, Duration life) throws InterruptedException {
+        if (isTaken()) {
+            return;
+        }
+        try {
+            Files.deleteIfExists(awake());
+            Files.createDirectories(path);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var words = List.of(folder.path(), books, firstNode, life.toSeconds());
+        var main = Canary.class.getName();
+        canary().launch(List.of(), OwnJava.running(main, words.stream().map(String::valueOf).toList()));
+        if (!Deadline.in(WAKING, Clock.SYSTEM).await(PAUSE, () -> Files.exists(awake()))) {
+            throw new LabFailure(
+                    LabFailure.Kind.UNAVAILABLE, "the canary does not start: see " + log());
+        }
+    }
+
+    /** Whether the canary runs. */
+    public boolean isTaken() {
+        return canary().process().isPresent();
+    }
+
+    /** Ends the canary. */
+    public void dismiss() throws InterruptedException {
+        canary().process()
+                .flatMap(it -> ProcessHandle.of(it.pid()))
+                .ifPresent(ProcessHandle::destroyForcibly);
+        var _ = Deadline.in(ENDING, Clock.SYSTEM).await(PAUSE, () -> !isTaken());
+        Tree.remove(path);
+    }
+
+    boolean stands() {
+        return Files.exists(path);
+    }
+
+    void announce() {
+        Slip.write(awake(), "");
+    }
+
+    private Path awake() {
+        return path.resolve("awake");
+    }
+
+    private Path log() {
+        return path.resolve("canary.log");
+    }
+
+    private Detached canary() {
+        return new Detached(path, log());
+    }
+}

@@ -1,0 +1,104 @@
+package turtlelab.labctl.incident.shop;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.Base64;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.labctl.client.Answer;
+import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
+
+/** The shop's keys at one node. */
+public record Store(NodeClient node) {
+    /** What the shop reads once and then watches. */
+    public static final String PRICE = "shop/price";
+
+    /** Any write to it restarts the shop. */
+    public static final String RESTART = "shop/restart";
+
+    /** Where its sessions are, in the v2 API. */
+    public static final String SESSIONS = "/sessions";
+
+    /** A value, empty where there is none; the revision of its last change, and of the store. */
+    public record Reading(String value, long changed, long revision) {}
+
+    /** Whether the write was acknowledged. */
+    public boolean put(String key, String value) {
+        return new KeyValueClient(node).put(key, value).found().isPresent();
+    }
+
+    public Optional<Reading> read(String key) {
+        return node.call("/v3/kv/range", Map.of("key", encoded(key)), Store::reading).found();
+    }
+
+    private static Reading reading(JsonNode answer) {
+        var found = answer.path("kvs").path(0);
+        return new Reading(
+                decoded(found.path("value")),
+                found.path("mod_revision").asLong(),
+                answer.path("header").path("revision").asLong());
+    }
+
+    /** Those of these orders that it does not have, by a linearizable read. */
+    public Optional<List<Order>> lacks(List<Order> orders) {
+        var range = Map.of("key", encoded(Order.PREFIX), "range_end", encoded(end(Order.PREFIX)));
+        return node.call("/v3/kv/range", range, Store::values)
+                .found()
+                .map(has -> orders.stream().filter(it -> !it.isIn(has)).toList());
+    }
+
+    private static Map<String, String> values(JsonNode answer) {
+        var values = new HashMap<String, String>();
+        for (var pair : answer.path("kvs")) {
+            values.put(decoded(pair.path("key")), decoded(pair.path("value")));
+        }
+        return values;
+    }
+
+    /** How many keys begin so, by its own copy. */
+    public Optional<Long> count(String prefix) {
+        var range =
+                Map.of(
+                        "key",
+                        encoded(prefix.isEmpty() ? "\0" : prefix),
+                        "range_end",
+                        encoded(prefix.isEmpty() ? "\0" : end(prefix)),
+                        "count_only",
+                        true,
+                        "serializable",
+                        true);
+        return node.call("/v3/kv/range", range, it -> it.path("count").asLong()).found();
+    }
+
+    /** Whether it says that the history of this revision is gone. */
+    public boolean hasCompacted(long revision) {
+        var range = Map.of("key", encoded(PRICE), "revision", revision);
+        return node.call("/v3/kv/range", range, _ -> true) instanceof Answer.Missing<?>(var why)
+                && why.contains("compacted");
+    }
+
+    public Optional<String> clusterId() {
+        return node.call(
+                        "/v3/maintenance/status",
+                        Map.of(),
+                        it -> it.path("header").path("cluster_id").asText())
+                .found();
+    }
+
+    private static String end(String prefix) {
+        int last = prefix.length() - 1;
+        return prefix.substring(0, last) + (char) (prefix.charAt(last) + 1);
+    }
+
+    private static String encoded(String text) {
+        return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
+    }
+
+    private static String decoded(JsonNode base64) {
+        return new String(Base64.getDecoder().decode(base64.asText()), UTF_8);
+    }
+}
