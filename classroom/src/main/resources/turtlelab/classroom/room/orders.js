@@ -54,7 +54,6 @@ function say() {
   const to = addressee;
   give("say", { seat: to?.seat ?? EVERYBODY, text: text.value }, ({ seats }) => {
     text.value = "";
-    address();
     return `Sent to ${to ? who(to) : count(seats, "seat")}.`;
   });
 }

@@ -9,7 +9,7 @@ import { byLesson, summary } from "./words.js";
 
 const PAUSE_MILLIS = 1000;
 const PATIENCE_MILLIS = 10_000;
-const table = new Table(byId("seats"), actions);
+const table = new Table(/** @type {HTMLTableElement} */ (byId("table")), actions);
 let heard = new Date();
 
 /** @param {{address: string, code: string, seats: import("./words.js").Seat[]}} room */

@@ -7,10 +7,11 @@ import { length, who } from "./words.js";
 /** @typedef {import("./words.js").Seat} Seat */
 /** @typedef {Record<"lower" | "say" | "reset" | "dismiss", (seat: Seat) => void>} Actions */
 
-const LABELS = { lower: "Lower hand", say: "Message", reset: "Reset", dismiss: "Dismiss" };
+const LABELS = { say: "Message", reset: "Reset", dismiss: "Dismiss", lower: "Lower hand" };
 
+/** A line for the seat, and one below it while its hand is up. */
 class Row {
-  name = element("span");
+  name = element("td", { class: "free" });
   hand = element("span", { class: "hand" });
   question = element("q");
   state = element("span", { class: "state" });
@@ -30,17 +31,25 @@ class Row {
       button.onclick = () => actions[/** @type {keyof Actions} */ (action)](this.seat);
       return button;
     });
-    this.node = element(
+    this.asking = element(
+      "tr",
+      {},
+      element("td"),
+      element("td", { colspan: 7, class: "free" }, this.hand, " ", this.question),
+      element("td", { class: "actions" }, ...this.buttons.slice(-1)),
+    );
+    const line = element(
       "tr",
       {},
       element("th", { scope: "row", class: "number" }, String(seat.seat)),
-      element("td", { class: "free" }, this.name, this.hand, this.question),
-      element("td", { class: "free" }, this.state, this.remark),
+      this.name,
+      element("td", { class: "free" }, this.state, " ", this.remark),
       this.lesson,
       this.step,
       ...this.numbers,
-      element("td", { class: "actions" }, ...this.buttons),
+      element("td", { class: "actions" }, ...this.buttons.slice(0, -1)),
     );
+    this.node = element("tbody", {}, line, this.asking);
   }
 
   /** @param {Seat} seat */
@@ -49,8 +58,9 @@ class Row {
     this.node.dataset.state = seat.state;
     this.node.classList.toggle("raised", seat.hand);
     write(this.name, seat.name || "no name");
-    this.name.className = seat.name ? "" : "soft";
-    write(this.hand, seat.hand ? `hand up for ${length(seat.handSeconds)}` : "");
+    this.name.classList.toggle("soft", !seat.name);
+    this.asking.hidden = !seat.hand;
+    write(this.hand, `Hand up for ${length(seat.handSeconds)}`);
     write(this.question, seat.question);
     this.question.hidden = !seat.question;
     write(this.state, seat.state);
@@ -66,7 +76,7 @@ class Row {
   /** @param {Seat} seat */
   offer(seat) {
     for (const button of this.buttons) {
-      button.hidden = seat.state === "left" || (button.value === "lower" && !seat.hand);
+      button.hidden = seat.state === "left";
       button.disabled = button.value === "reset" && ["idle", "away"].includes(seat.state);
       button.setAttribute("aria-label", `${button.textContent}: ${who(seat)}`);
     }
@@ -78,11 +88,11 @@ export class Table {
   rows = new Map();
 
   /**
-   * @param {HTMLElement} body
+   * @param {HTMLTableElement} table
    * @param {Actions} actions
    */
-  constructor(body, actions) {
-    this.body = body;
+  constructor(table, actions) {
+    this.table = table;
     this.actions = actions;
   }
 
@@ -100,12 +110,13 @@ export class Table {
 
   /** @param {HTMLElement[]} wanted */
   arrange(wanted) {
-    const shown = this.body.children;
+    const shown = [...this.table.tBodies];
     if (shown.length === wanted.length && wanted.every((row, i) => shown[i] === row)) return;
     // No row moves away under a pointer that is about to press one of its buttons.
-    if (matchMedia("(hover)").matches && this.body.querySelector("button:hover")) return;
+    if (matchMedia("(hover)").matches && this.table.querySelector("button:hover")) return;
     const focused = document.activeElement;
-    this.body.replaceChildren(...wanted);
+    shown.forEach((row) => row.remove());
+    this.table.append(...wanted);
     if (focused instanceof HTMLElement) focused.focus({ preventScroll: true });
   }
 }

@@ -1,17 +1,18 @@
 package turtlelab.classroom.room.learner;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import turtlelab.classroom.room.message.Notice;
 import turtlelab.classroom.room.message.Words;
 import turtlelab.classroom.web.Refusal;
 
 /** Takes the teacher's notices, each once, and does what the learner has agreed to. */
 final class Listener {
-    private static final String ASKED =
-            "The teacher asks you to begin this lesson anew. If you agree: `labctl lesson reset`";
-    private static final String DONE = "The teacher has reset this lesson.";
+    // The learner reads these as the teacher's words.
+    private static final String ASKED = "Please begin this lesson anew: `labctl lesson reset`.";
+    private static final String DONE = "I have reset this lesson for you.";
     private static final String FAILED =
-            "The teacher tried to reset this lesson, and it failed. Try `labctl lesson reset`";
+            "I could not reset this lesson for you. Please try `labctl lesson reset`.";
 
     private final Line line;
     private final Learner learner;
@@ -31,6 +32,8 @@ final class Listener {
             return true;
         } catch (IOException | Refusal _) { // the next report finds out what it means
             return false;
+        } catch (UncheckedIOException _) { // a full disk loses this notice, and not the next
+            return true;
         }
     }
 
