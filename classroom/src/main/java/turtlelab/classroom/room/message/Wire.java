@@ -53,7 +53,6 @@ public final class Wire {
 
     private static Refusal malformed() {
         return new Refusal(
-                400,
-                "this is no message of a room: use the same version of labctl on both sides");
+                400, "this is no message of a room: use the same version of labctl on both sides");
     }
 }

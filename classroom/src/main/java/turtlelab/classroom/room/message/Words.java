@@ -25,8 +25,7 @@ public final class Words {
         int length = stripped.codePointCount(0, stripped.length());
         if (length > most) {
             throw new Refusal(
-                    400,
-                    "%s has %d characters: shorten it to %d".formatted(what, length, most));
+                    400, "%s has %d characters: shorten it to %d".formatted(what, length, most));
         }
         return stripped;
     }

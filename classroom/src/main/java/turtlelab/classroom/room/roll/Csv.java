@@ -13,8 +13,7 @@ public final class Csv {
      * Where a spreadsheet would begin a formula: at the start, or behind a separator that it takes
      * instead of ours. Some read the wide forms of the signs, too.
      */
-    private static final Pattern FORMULA =
-            Pattern.compile("(^|[;,])(?=[\\s\\p{Z}\"]*[-=+@＝＋－＠])");
+    private static final Pattern FORMULA = Pattern.compile("(^|[;,])(?=[\\s\\p{Z}\"]*[-=+@＝＋－＠])");
 
     private Csv() {}
 

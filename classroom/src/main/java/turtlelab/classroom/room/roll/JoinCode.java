@@ -43,8 +43,7 @@ final class JoinCode {
     void pass(InetAddress caller, String given, long now) {
         var own = ofEach.getOrDefault(caller, new Allowance(10, Duration.ofSeconds(5)));
         if (!own.isLeft(now) || !ofAll.isLeft(now)) {
-            throw new Refusal(
-                    Message.TOO_OFTEN, "too many wrong codes: try again in ten seconds");
+            throw new Refusal(Message.TOO_OFTEN, "too many wrong codes: try again in ten seconds");
         }
         if (MessageDigest.isEqual(letters(code), letters(given))) {
             return;
@@ -54,9 +53,7 @@ final class JoinCode {
         if (ofEach.size() > MOST_CALLERS) {
             ofEach.pollFirstEntry();
         }
-        throw new Refusal(
-                403,
-                "this is not the room's code: copy it from the teacher's screen");
+        throw new Refusal(403, "this is not the room's code: copy it from the teacher's screen");
     }
 
     private static byte[] letters(String code) {

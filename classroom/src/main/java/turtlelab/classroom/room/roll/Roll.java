@@ -33,10 +33,7 @@ public final class Roll {
      * @param lessons those that the teacher has, by name
      */
     public Roll(
-            Store store,
-            Map<String, Plan> lessons,
-            InstantSource clock,
-            RandomGenerator chance) {
+            Store store, Map<String, Plan> lessons, InstantSource clock, RandomGenerator chance) {
         this.store = store;
         this.lessons = Map.copyOf(lessons);
         this.clock = clock;
@@ -115,9 +112,7 @@ public final class Roll {
         var state = row(seat.entry).state();
         if (state == Row.State.AWAY || state == Row.State.IDLE) {
             var why = state == Row.State.AWAY ? "is away" : "has begun no lesson";
-            throw new Refusal(
-                    409,
-                    "seat %d %s: send a message instead".formatted(number, why));
+            throw new Refusal(409, "seat %d %s: send a message instead".formatted(number, why));
         }
         seat.inbox.add(notice(Notice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
     }
@@ -193,8 +188,7 @@ public final class Roll {
 
     private void spend(Allowance allowance) {
         if (!allowance.take(clock.millis())) {
-            throw new Refusal(
-                    Message.TOO_OFTEN, "more than two messages a second: wait a moment");
+            throw new Refusal(Message.TOO_OFTEN, "more than two messages a second: wait a moment");
         }
     }
 }

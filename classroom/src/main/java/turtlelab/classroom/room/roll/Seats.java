@@ -61,8 +61,7 @@ final class Seats {
 
     private static Refusal full() {
         return new Refusal(
-                507,
-                "all %d seats are taken: ask the teacher to dismiss one".formatted(MOST));
+                507, "all %d seats are taken: ask the teacher to dismiss one".formatted(MOST));
     }
 
     Optional<Seat> withToken(String token) {
@@ -74,9 +73,7 @@ final class Seats {
     Seat taken(int number) {
         var seat = byNumber.get(number);
         if (seat == null || seat.entry.hasLeft()) {
-            throw new Refusal(
-                    404,
-                    "nobody has seat %d: see `labctl room show`".formatted(number));
+            throw new Refusal(404, "nobody has seat %d: see `labctl room show`".formatted(number));
         }
         return seat;
     }

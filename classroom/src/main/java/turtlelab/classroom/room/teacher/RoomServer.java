@@ -5,6 +5,7 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import turtlelab.classroom.room.message.RoomAddress;
 import turtlelab.classroom.room.roll.Roll;
@@ -78,7 +79,8 @@ public final class RoomServer implements AutoCloseable {
                 roll.keep();
                 isStored = true;
             } catch (UncheckedIOException e) {
-                if (isStored && e.getCause() instanceof IOException cause) {
+                if (isStored) {
+                    var cause = Objects.requireNonNull(e.getCause());
                     warning.accept(
                             "cannot write %s (%s): a restart would lose the seats"
                                     .formatted(folder.roll().path(), Reason.of(cause)));

@@ -20,7 +20,8 @@ import turtlelab.join.base.HandClock;
 @Timeout(60)
 class AttendanceTest {
     private final FakeRoom room = new FakeRoom();
-    private final Membership membership = new Membership("127.0.0.1", new Ticket(1, ""), "", false, 0);
+    private final Membership membership =
+            new Membership("127.0.0.1", new Ticket(1, ""), "", false, 0);
     private SeatFolder folder;
 
     @BeforeEach
@@ -50,7 +51,8 @@ class AttendanceTest {
                     }
                 };
         InstantSource wall = () -> Instant.EPOCH.plusNanos(hours.nanos());
-        return new Attendance(folder, new FakeLearner(), time, wall).attend(membership, room.line());
+        return new Attendance(folder, new FakeLearner(), time, wall)
+                .attend(membership, room.line());
     }
 
     @Test

@@ -25,13 +25,15 @@ class WireTest {
 
     @Test
     void aFieldOfALaterVersionIsIgnored() {
-        assertThat(Wire.read("{\"after\":3,\"later\":1}", Message.Listen.class).after()).isEqualTo(3);
+        assertThat(Wire.read("{\"after\":3,\"later\":1}", Message.Listen.class).after())
+                .isEqualTo(3);
     }
 
     @Test
     void limitsCountCharactersAndNameTheCure() {
         var json = "{\"raised\":true,\"text\":\"%s\"}";
-        assertThat(Wire.read(json.formatted("🐢".repeat(200)), Message.Help.class).raised()).isTrue();
+        assertThat(Wire.read(json.formatted("🐢".repeat(200)), Message.Help.class).raised())
+                .isTrue();
         assertThatThrownBy(() -> Wire.read(json.formatted("x".repeat(201)), Message.Help.class))
                 .hasMessage("the question has 201 characters: shorten it to 200");
     }

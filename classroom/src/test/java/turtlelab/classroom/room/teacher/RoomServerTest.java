@@ -138,7 +138,8 @@ class RoomServerTest {
         assertThat(status("/seat/at", "", page, at)).isEqualTo(Message.UNSEATED);
         assertThat(status("/seat/at", "", seat, at + " ".repeat(4096))).isEqualTo(413);
         assertThat(status("/seat/at", "", seat, at.replace("30", "-30"))).isEqualTo(400);
-        assertThat(status("/seat/join", "", "none", "{\"code\":\"\",\"name\":\"\"}")).isEqualTo(403);
+        assertThat(status("/seat/join", "", "none", "{\"code\":\"\",\"name\":\"\"}"))
+                .isEqualTo(403);
         assertThat(roll.rows()).extracting(Row::step).containsExactly(0);
     }
 
@@ -152,7 +153,8 @@ class RoomServerTest {
             request.header("Origin", origin);
         }
         try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            return client.send(request.build(), HttpResponse.BodyHandlers.discarding()).statusCode();
+            return client.send(request.build(), HttpResponse.BodyHandlers.discarding())
+                    .statusCode();
         }
     }
 

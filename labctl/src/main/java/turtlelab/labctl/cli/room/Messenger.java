@@ -113,8 +113,7 @@ public final class Messenger {
     private void kill(ProcessHandle running) {
         running.destroyForcibly();
         try {
-            Deadline.in(TO_END, Clock.SYSTEM)
-                    .await(Duration.ofMillis(10), () -> !isRunning());
+            Deadline.in(TO_END, Clock.SYSTEM).await(Duration.ofMillis(10), () -> !isRunning());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }

@@ -54,7 +54,9 @@ public final class RoomCommand extends RoomVerb {
             print("You are in no room, and share nothing. `labctl room join ADDRESS` joins one.");
         }
         if (!json) {
-            new Desk(options.folder()).notice().ifPresent(it -> print("\nYour teacher says:\n" + it));
+            new Desk(options.folder())
+                    .notice()
+                    .ifPresent(it -> print("\nYour teacher says:\n" + it));
         }
     }
 
