@@ -7,7 +7,7 @@
 import { byId, element } from "../../web/text.js";
 import { changes, clockTime } from "./pen.js";
 
-const KEYS_SHOWN = 4;
+const KEYS_SHOWN = 3;
 const MOMENTS_SHOWN = 30;
 
 export class Lists {

@@ -8,17 +8,18 @@ import { classes, set, shape, tint } from "./pen.js";
 import { along, translate } from "./places.js";
 
 /**
- * The first that fits the kind says how it looks.
- * @type {[RegExp, {sign: string, radius: number}][]}
+ * The first that fits the kind says how it looks; without a sign it bears its kind.
+ * @type {[RegExp, {sign?: string, radius: number}][]}
  */
 const LOOKS = [
   [/^(heartbeat|bytes)$/, { sign: "", radius: 5 }],
   [/^heartbeat/, { sign: "", radius: 3.5 }],
-  [/refused|rejected|denied/, { sign: "✕", radius: 11 }],
-  [/granted|accepted|appended|ack|-ok|answer|response/, { sign: "✓", radius: 11 }],
+  [/refused/, { sign: "✕", radius: 11 }],
+  [/granted|accepted|answer/, { sign: "✓", radius: 11 }],
   [/vote/, { sign: "?", radius: 12 }],
   [/^append$/, { sign: "+", radius: 0 }],
-  [/snapshot/, { sign: "all", radius: 0 }],
+  [/^snapshot$/, { sign: "all", radius: 0 }],
+  [/^(commit|forward|read|take-over)$/, { radius: 0 }],
 ];
 const OTHER = { sign: "", radius: 6 };
 
@@ -55,9 +56,9 @@ export class Messages {
 
   /** @param {Flight} flight */
   #make({ kind, term, fate, message }) {
-    const { sign, radius } = LOOKS.find(([pattern]) => pattern.test(kind))?.[1] ?? OTHER;
+    const { sign = kind, radius } = LOOKS.find(([pattern]) => pattern.test(kind))?.[1] ?? OTHER;
     const text = sign === "+" && message?.entries ? `+${message.entries}` : sign;
-    const width = 14 + text.length * 9;
+    const width = 16 + text.length * 8;
     const hollow = /^pre|^heartbeat./.test(kind);
     const drawn = shape("g", { class: classes("message", fate, hollow && "hollow") },
       shape("title", {}, message ? tell(message) : kind),

@@ -13,7 +13,7 @@ const NEAR = 60_000;
 const NARROWEST = 20_000;
 const LANES = 2;
 /** @type {Record<string, string>} */
-const SIGNS = { election: "★", node: "●", fault: "✕", members: "±", client: "!", clock: "◔" };
+const SIGNS = { election: "★", node: "•", fault: "✕", members: "±", client: "!", clock: "◔" };
 
 export class Timeline {
   #track = byId("track");
@@ -102,7 +102,7 @@ export class Timeline {
   #marks(moments) {
     return moments.map(({ at, topic, text }) => {
       const title = `${clockTime(at)} ${text}`;
-      const mark = element("div", { class: `mark ${topic}`, title }, SIGNS[topic] ?? "•");
+      const mark = element("div", { class: `mark ${topic}`, title }, SIGNS[topic] ?? "·");
       mark.style.left = this.#percent(at - this.#from);
       return mark;
     });

@@ -75,7 +75,10 @@ export class TurtleShape {
     write(this.#term, role ? String(role.term) : WITHOUT_TERM[condition]);
     set(this.#term, { class: classes("term", (role?.term ?? 0) > 999 && "long") });
     write(this.#word, turtle.word);
-    const note = troubled ? trouble : turtle.vote || (reason === turtle.word ? "" : reason);
+    const note = [troubled && trouble, turtle.vote, reason].find(
+      (words) => words && !words.includes(turtle.word),
+    ) || "";
+    set(this.#note, { class: classes("note", (doomed || note === trouble) && "trouble") });
     write(this.#note, doomed ? "would take no part" : shorten(note, 26));
     this.#turn += ((((gaze - this.#turn) % 360) + 540) % 360) - 180; // the shorter way round
     this.#body.style.rotate = `${this.#turn}deg`;

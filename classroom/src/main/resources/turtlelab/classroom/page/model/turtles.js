@@ -71,6 +71,6 @@ function office({ role, leader }) {
 export function describe({ name, word, role, vote, condition, heard, reason, faults }) {
   const follows = role?.leader && role.leader !== name ? `follows ${role.leader}` : "";
   const parts = [name, word, role && `term ${role.term}`, follows, vote, heard && condition];
-  const more = [reason !== word && reason, ...faults.map((fault) => fault.words)];
+  const more = [!reason.includes(word) && reason, ...faults.map((fault) => fault.words)];
   return [...parts, ...more].filter(Boolean).join(", ");
 }

@@ -1,5 +1,5 @@
 // @ts-check
-// What can be done to the chosen turtle and to the lab. Hands act on the present, whatever is shown.
+// What can be done to the chosen turtle and to the lab. Hands act on the present.
 
 /** @import { Fault } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
@@ -25,6 +25,7 @@ const ON_A_TURTLE = [
 export class Hands {
   #cutFrom = element("select", { "aria-label": "Cut its link to another turtle" });
   #changed = changes();
+  #choiceChanged = changes();
   #namesChanged = changes();
   #faultsChanged = changes();
   #buttons;
@@ -65,9 +66,7 @@ export class Hands {
     }
     const others = (lab?.nodes ?? []).filter((name) => name !== choice.turtle);
     if (this.#namesChanged(choice.turtle, ...others)) this.#offer(others);
-    if (choice.trial?.deed.words.length && choice.trial.deed.verb !== "heal") {
-      if (choice.trial.deed.words[0] !== choice.turtle) this.#proposal.close();
-    }
+    if (this.#choiceChanged(choice.turtle) && choice.trial) this.#proposal.close();
   }
 
   /** @param {string[]} others */

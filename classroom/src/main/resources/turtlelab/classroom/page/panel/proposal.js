@@ -63,6 +63,7 @@ export class Proposal {
     const forecast = await this.#ask("/what-if", wish, "Asking what would happen…");
     if (!forecast) return;
     const { safe, sentence, command, without } = forecast;
+    if (!command) return this.#show("failed", sentence, "");
     const go = button("Do it", () => this.perform(wish), { class: safe ? "main" : "danger" });
     this.#show(safe ? "forecast" : "unsafe", sentence, command, go, this.#cancel());
     this.#onTrial({ deed: wish, without });

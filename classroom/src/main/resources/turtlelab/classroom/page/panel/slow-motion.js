@@ -53,6 +53,7 @@ export class SlowMotion {
     }
     write(byId("remark"), clock.remark ?? "");
     write(byId("go-on"), clock.rate === 0 ? "Let time go on" : "Go on to the next event");
+    byId("speed").classList.toggle("usual", clock.rate === 1 && clock.changeable);
     byId("go-on").hidden = clock.rate === 1;
     byId("gate").hidden = clock.rate !== 0;
     this.#drawHeld(held, choice.message);
