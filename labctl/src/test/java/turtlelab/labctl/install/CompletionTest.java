@@ -66,6 +66,12 @@ class CompletionTest {
     }
 
     @Test
+    void aHiddenVerbIsNotOfferedAndARaisedHandTakesNoVerb() {
+        assertThat(offered("labctl", "room", "")).contains("help").doesNotContain("attend");
+        assertThat(offered("labctl", "room", "help", "")).doesNotContain("serve");
+    }
+
+    @Test
     void nodesOfTheLabAreOfferedByName() {
         assertThat(offered("labctl", "kill", "")).contains("turtle1", "turtle3", "leader");
         assertThat(offered("labctl", "up", "t")).isEmpty();

@@ -11,7 +11,6 @@ import turtlelab.labctl.install.Verb;
 /** All that can be typed behind labctl, as its own commands say it. */
 final class Grammar {
 
-    private static final String HELP = "help";
     private static final String NODE = "NODE";
 
     private Grammar() {}
@@ -25,13 +24,14 @@ final class Grammar {
                 words,
                 Verb.brief(command.usageMessage().header()),
                 command.options().stream().flatMap(Grammar::options).toList(),
-                command.name().equals(HELP) ? explained(command, words) : below(command, words),
+                command.helpCommand() ? explained(command, words) : below(command, words),
                 command.positionalParameters().stream()
                         .anyMatch(it -> it.paramLabel().equals(NODE)));
     }
 
     private static List<Verb> below(CommandSpec command, List<String> words) {
         return command.subcommands().entrySet().stream()
+                .filter(it -> !it.getValue().getCommandSpec().usageMessage().hidden())
                 .map(it -> verb(it.getValue().getCommandSpec(), with(words, it.getKey())))
                 .toList();
     }
