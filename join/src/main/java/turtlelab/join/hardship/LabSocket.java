@@ -1,32 +1,29 @@
 package turtlelab.join.hardship;
 
-import static java.nio.charset.StandardCharsets.US_ASCII;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
-import java.nio.ByteBuffer;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.function.Consumer;
+import java.time.Duration;
 
-/** The socket in a node's data folder, for its owner alone: one line goes in, one comes back. */
+/** The socket in the folder of a node or a warden, for its owner alone: a line in, a line back. */
 public record LabSocket(Path data) {
 
     /** In the environment of a node that is to have one. */
     public static final String VARIABLE = "TURTLED_LAB_SWITCH";
 
+    /** A node's answer to a hardship. */
+    public static final String DONE = "ok";
+
     private static final String NAME = "lab.sock";
-    private static final String DONE = "ok";
     private static final int LONGEST_ADDRESS = 100;
-    private static final int LONGEST_LINE = 200;
-    private static final int PATIENCE_MILLIS = 5_000;
+    private static final Duration PATIENCE = Duration.ofSeconds(5);
 
     /** For who has locked the folder: one that a killed node has left is replaced. */
     public ServerSocketChannel listen() throws IOException {
@@ -41,38 +38,20 @@ public record LabSocket(Path data) {
         return data.resolve(NAME);
     }
 
-    /** Waits for the next caller, and hands on what he says. */
-    public static void serveOne(ServerSocketChannel server, Consumer<Hardship> node)
-            throws IOException {
-        try (var caller = server.accept()) {
-            var hardship = Hardship.parse(read(caller));
-            hardship.ifPresent(node);
-            caller.write(US_ASCII.encode((hardship.isPresent() ? DONE : "not understood") + "\n"));
-        }
+    /** Calls whoever listens here. */
+    public Conversation call() throws IOException {
+        return new Conversation(at(address -> SocketChannel.open(address)));
     }
 
     /** Returns when the node is under this hardship. */
     public void tell(Hardship hardship) throws IOException {
-        try (var node = at(address -> SocketChannel.open(address))) {
-            node.write(US_ASCII.encode(hardship.line() + "\n"));
-            var answer = read(node);
+        try (var node = call()) {
+            node.say(hardship.line());
+            var answer = node.hear(PATIENCE);
             if (!answer.equals(DONE)) {
                 throw new IOException(answer);
             }
         }
-    }
-
-    private static String read(SocketChannel from) throws IOException {
-        var line = ByteBuffer.allocate(LONGEST_LINE);
-        try (var selector = Selector.open()) {
-            from.configureBlocking(false).register(selector, SelectionKey.OP_READ);
-            while (selector.select(_ -> {}, PATIENCE_MILLIS) > 0 && from.read(line) > 0) {
-                if (line.get(line.position() - 1) == '\n') {
-                    return US_ASCII.decode(line.flip()).toString().strip();
-                }
-            }
-        }
-        throw new IOException("no whole line came");
     }
 
     private interface Opening<T> {

@@ -10,7 +10,7 @@ class ArchitectureTest implements TopDown {
                     "turtlelab.join.",
                     List.of("auto", "elastic", "keys"),
                     List.of("cluster", "registry", "srv"),
-                    List.of("quorum", "hardship", "yaml"),
+                    List.of("quorum", "hardship", "motion", "yaml"),
                     List.of("base"),
                     List.of("tls"));
 

@@ -144,7 +144,7 @@ record Assembly(
                         replica,
                         new LeaseCalls(security.peer()),
                         new Lessor.Surroundings(
-                                time,
+                                time.ofCluster(),
                                 new SplittableRandom(),
                                 config.behaviour().timing().election(),
                                 replica.requestTimeout()));
@@ -276,7 +276,7 @@ record Assembly(
         if (host.isEmpty()) {
             return () -> {};
         }
-        var surroundings = new Nominator.Surroundings(time, new SplittableRandom());
+        var surroundings = new Nominator.Surroundings(time.ofCluster(), new SplittableRandom());
         var nominator = Nominator.start(replica, host.get().pace(), surroundings);
         replica.onRoleChange(nominator::roleChanged);
         return nominator;

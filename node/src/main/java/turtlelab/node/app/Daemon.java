@@ -27,7 +27,7 @@ final class Daemon {
         try {
             var lab = new LabSwitch(System.getenv());
             node = Node.start(config, lab.time(), lab.disk());
-            lab.listenIn(data);
+            lab.listenIn(data, node.lens()::answer);
         } catch (Exception e) {
             if (e instanceof StartFailure) {
                 LOG.error("{}", e.getMessage());

@@ -1,6 +1,5 @@
 package turtlelab.node.app;
 
-import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.app.join.Promoter;
@@ -8,9 +7,11 @@ import turtlelab.node.app.upkeep.UpkeepDuties;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.Time;
 import turtlelab.node.consensus.log.LogFigures;
+import turtlelab.node.consensus.threads.RaftConsensus;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.Finding;
 import turtlelab.node.lab.Disk;
+import turtlelab.node.lab.Lens;
 import turtlelab.node.lab.UnsyncedDisk;
 import turtlelab.node.lease.V2Expiry;
 import turtlelab.node.member.ClusterVersion;
@@ -32,12 +33,15 @@ public final class Node implements AutoCloseable {
 
     private final Replica replica;
     private final Members members;
+    private final RaftConsensus engine;
     private final Ending ending;
     private final Closer opened;
 
-    private Node(Replica replica, Members members, Ending ending, Closer opened) {
+    private Node(
+            Replica replica, Members members, RaftConsensus engine, Ending ending, Closer opened) {
         this.replica = replica;
         this.members = members;
+        this.engine = engine;
         this.ending = ending;
         this.opened = opened;
     }
@@ -104,7 +108,7 @@ public final class Node implements AutoCloseable {
                 opening.add(Promoter.start(replica, members));
             }
             opening.add(build.nominator(replica));
-            return new Node(replica, members, ending, opening.keep());
+            return new Node(replica, members, engine, ending, opening.keep());
         }
     }
 
@@ -115,6 +119,11 @@ public final class Node implements AutoCloseable {
 
     public Replica replica() {
         return replica;
+    }
+
+    /** What this node shows to its lab. */
+    Lens lens() {
+        return new Lens(engine, replica);
     }
 
     public Members members() {

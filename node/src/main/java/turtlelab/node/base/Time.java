@@ -25,6 +25,19 @@ public interface Time {
     /** The wall clock; for what users see (expirations, time stamps), never for deadlines. */
     Instant now();
 
+    /**
+     * The time in which members agree: of ticks, leases and the deadlines of requests. It is this
+     * one, unless a lab can slow it down; sockets and disks never go by it.
+     */
+    default Time ofCluster() {
+        return this;
+    }
+
+    /** Whether the time of the cluster runs slower than the machine's now, or stands. */
+    default boolean isSlowed() {
+        return false;
+    }
+
     /** The monotonic reading at which {@code wait} from now is over. */
     default long deadline(Duration wait) {
         return nanos() + wait.toNanos();

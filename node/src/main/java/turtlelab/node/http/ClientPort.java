@@ -107,7 +107,7 @@ public final class ClientPort implements AutoCloseable {
                             RpcServer.start(api, served.replica(), admission, settings.pings()));
             rpc.repeat(settings.electionTimeout(), leader::tick);
             rpc.repeat(settings.electionTimeout(), sound::tick);
-            var health = new Health(served.replica(), HEALTH_PATIENCE);
+            var health = new Health(served.replica(), HEALTH_PATIENCE, time);
             var plain = opening.add(fastPath(health, more, admission.room(), time));
             var http = Suppliers.memoize(() -> new HttpApi(served, health, api, rpc, settings));
             var front =

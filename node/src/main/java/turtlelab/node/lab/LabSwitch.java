@@ -2,15 +2,18 @@ package turtlelab.node.lab;
 
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.channels.ServerSocketChannel;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Reason;
 import turtlelab.join.hardship.Hardship;
 import turtlelab.join.hardship.LabSocket;
+import turtlelab.join.hardship.Reception;
+import turtlelab.join.motion.LabClock;
 import turtlelab.node.base.Time;
 
 /** A node's disk and clock in the hands of its lab; without a lab, the machine's own. */
@@ -20,17 +23,38 @@ public final class LabSwitch {
     public static final String VERB = "lab-switch";
 
     private static final Logger LOG = LoggerFactory.getLogger(LabSwitch.class);
-    private static final int MOST_FAILURES = 100;
 
     private final boolean isOn;
     private final SpoiltTime time = new SpoiltTime(Time.SYSTEM);
     private final SpoiltDisk disk = new SpoiltDisk(Clock.SYSTEM);
+    private final Optional<LabTime> labTime;
+
+    /** Answers what is no hardship, as a {@link Lens} does. */
+    public interface Onlooker {
+        String answer(String question, boolean followsLab) throws IOException;
+    }
 
     public LabSwitch(Map<String, String> environment) {
         isOn = "on".equals(environment.get(LabSocket.VARIABLE));
+        labTime =
+                Optional.ofNullable(environment.get(LabClock.VARIABLE))
+                        .filter(_ -> isOn)
+                        .map(file -> new LabTime(time, clockIn(Path.of(file))));
+    }
+
+    /** A node that went by its own clock among slow ones would undo their leases. */
+    private static LabClock clockIn(Path file) {
+        try {
+            return LabClock.open(file, Clock.SYSTEM);
+        } catch (IOException e) {
+            throw new UncheckedIOException("the lab's clock " + file + " cannot be read", e);
+        }
     }
 
     public Time time() {
+        if (labTime.isPresent()) {
+            return labTime.get();
+        }
         return isOn ? time : Time.SYSTEM;
     }
 
@@ -39,7 +63,7 @@ public final class LabSwitch {
     }
 
     /** Listens in a data folder that this process has locked, for as long as it lives. */
-    public void listenIn(Path data) {
+    public void listenIn(Path data, Onlooker lens) {
         if (!isOn) {
             return;
         }
@@ -47,7 +71,7 @@ public final class LabSwitch {
         try {
             var server = socket.listen();
             socket.file().toFile().deleteOnExit();
-            Thread.ofPlatform().daemon().name(VERB).start(() -> serve(server));
+            Reception.open(VERB, server, () -> question -> answer(question, lens));
         } catch (IOException e) {
             LOG.warn(
                     "the lab cannot reach this node's disk and clock: {}: {}",
@@ -56,20 +80,16 @@ public final class LabSwitch {
         }
     }
 
-    private void serve(ServerSocketChannel server) {
-        for (int failures = 0; failures < MOST_FAILURES; ) {
-            try {
-                LabSocket.serveOne(server, this::set);
-                failures = 0;
-            } catch (IOException _) { // the caller's trouble, unless it happens to all
-                failures++;
-            }
-        }
+    private String answer(String question, Onlooker lens) throws IOException {
+        var hardship = Hardship.parse(question);
+        hardship.ifPresent(this::set);
+        return hardship.isPresent() ? LabSocket.DONE : lens.answer(question, labTime.isPresent());
     }
 
     private void set(Hardship hardship) {
         LOG.info("the lab sets disk and clock: {}", hardship.line());
         time.set(hardship);
+        labTime.ifPresent(it -> it.drift(hardship.pace()));
         disk.set(hardship);
     }
 

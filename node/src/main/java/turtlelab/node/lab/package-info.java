@@ -1,4 +1,4 @@
-/** The switch by which a lab spoils disk and clock of a node that it has started. */
+/** How a lab spoils disk and clock of a node that it has started, slows it, and looks into it. */
 @NullMarked
 package turtlelab.node.lab;
 

@@ -86,7 +86,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
                         this::writePart, ReplicaSettings.MOST_ANSWER_BYTES, new OutsideHeap());
         this.state = new CurrentState(State.open(storage, bounds));
         this.applying = new ApplyFigures(time);
-        this.leadership = new Leadership(time);
+        this.leadership = new Leadership(time.ofCluster());
         this.proposals = new Proposals(settings.self(), leadership, answers);
         this.readPoints = new ReadPoints(leadership, answers, settings.requestTimeout().toNanos());
         // A restarted member meets entries of its earlier life in the log: their numbers must

@@ -78,6 +78,6 @@ public record ReplicaSettings(
 
     /** The monotonic reading at which a request that comes now has taken too long. */
     long deadline() {
-        return time.deadline(requestTimeout());
+        return time.ofCluster().deadline(requestTimeout());
     }
 }

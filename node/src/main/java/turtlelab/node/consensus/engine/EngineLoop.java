@@ -80,6 +80,7 @@ public final class EngineLoop {
             }
             case Event.Errand(var action) ->
                     ports.apply().accept(new ApplyWork.Task.Errand(action));
+            case Event.Glance(var onlooker) -> onlooker.run();
             case Event.Persisted(var task) -> {
                 gate.persisted(task);
                 raft.step(new Input.Persisted(task));

@@ -39,6 +39,9 @@ public sealed interface Event {
     /** Something of the owner's of the state machine, between two batches. */
     record Errand(Runnable action) implements Event {}
 
+    /** Somebody who watches wants a word on the engine's thread; he changes nothing. */
+    record Glance(Runnable onlooker) implements Event {}
+
     /** Disk tasks up to the number are synced. */
     record Persisted(long task) implements Event {}
 

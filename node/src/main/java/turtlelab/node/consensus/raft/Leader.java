@@ -52,6 +52,10 @@ final class Leader implements Behaviour {
         return replication.peers();
     }
 
+    int ticksToDuty() {
+        return Math.min(ticksToBeat, ticksToCheck);
+    }
+
     boolean snapshotUnderWay() {
         return replication.snapshotUnderWay();
     }

@@ -11,6 +11,7 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.Status;
 import turtlelab.node.consensus.raft.Behaviour.Transitions;
 import turtlelab.node.consensus.raft.log.LogWindow;
+import turtlelab.node.consensus.raft.tally.Glimpse;
 import turtlelab.node.consensus.raft.tally.Progress;
 
 /**
@@ -108,6 +109,22 @@ public final class Raft {
                 core.log.lastIndex(),
                 core.membership(),
                 Map.copyOf(progress));
+    }
+
+    /** How it stands, with at most so many entries; changes nothing. */
+    public Glimpse glimpse(int entries) {
+        long last = core.log.lastIndex();
+        long first = Math.max(core.log.start().index(), last - entries) + 1;
+        var tail = core.log.slice(first, last, Long.MAX_VALUE);
+        return new Glimpse(status(), core.vote(), timer(), tail);
+    }
+
+    private Glimpse.Timer timer() {
+        int election = core.config.electionTicks();
+        int timeout = core.timer.timeout();
+        return role instanceof Leader leader
+                ? new Glimpse.Timer(leader.ticksToDuty(), core.config.heartbeatTicks(), election)
+                : new Glimpse.Timer(timeout - core.timer.elapsed(), timeout, election);
     }
 
     /** The log in memory, for checks and tools. */

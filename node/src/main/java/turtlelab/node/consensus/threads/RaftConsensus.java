@@ -34,6 +34,7 @@ import turtlelab.node.consensus.engine.Replay;
 import turtlelab.node.consensus.engine.SnapshotWork;
 import turtlelab.node.consensus.engine.Transport;
 import turtlelab.node.consensus.log.LogStore;
+import turtlelab.node.consensus.raft.tally.Glimpse;
 
 /**
  * Consensus with real threads around an {@link EngineLoop}: the {@link EngineThread} decides,
@@ -60,6 +61,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private volatile boolean stopping;
     private volatile boolean left;
     private volatile Status status;
+
+    /** By the time of the cluster. Of the engine's thread. */
+    private long nextTick;
 
     private RaftConsensus(EngineConfig config, Clockwork clockwork, Parts parts)
             throws IOException {
@@ -108,6 +112,13 @@ public final class RaftConsensus implements Consensus, MessageSink {
             EngineThread thread) {}
 
     /**
+     * A glimpse, and how its ticks fall.
+     *
+     * @param toNextTick by the time of the cluster; negative when it is overdue
+     */
+    public record Seen(Glimpse glimpse, Duration tick, Duration toNextTick) {}
+
+    /**
      * Brings log and state together; nothing runs before {@link #start}.
      *
      * @throws IllegalStateException when log and state do not fit each other
@@ -154,6 +165,18 @@ public final class RaftConsensus implements Consensus, MessageSink {
     @Override
     public Status status() {
         return status;
+    }
+
+    /** Looks at the engine between two events. One that is overloaded or stops does not answer. */
+    public CompletableFuture<Seen> look(int entries) {
+        var seen = new CompletableFuture<Seen>();
+        inbox.offerMessage(new Event.Glance(() -> seen.complete(see(entries))));
+        return seen;
+    }
+
+    private Seen see(int entries) {
+        var toNextTick = Duration.ofNanos(nextTick - clusterNanos());
+        return new Seen(loop.raft().glimpse(entries), clockwork.tick(), toNextTick);
     }
 
     @Override
@@ -216,17 +239,17 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private void run() {
         try {
             var events = new ArrayList<Event>();
-            long nextTick = clockwork.time().nanos();
+            nextTick = clusterNanos();
             while (!stopping) {
-                nextTick = tick(nextTick);
+                tick();
                 inbox.drain(events, BATCH);
                 if (events.isEmpty()) {
-                    inbox.await(nextTick - clockwork.time().nanos());
+                    inbox.await(rest());
                     continue;
                 }
                 events.forEach(loop::handle);
                 events.clear();
-                if (flush()) {
+                if (flush() || clockwork.time().isSlowed()) { // then the next tick is far
                     status = loop.status();
                 }
             }
@@ -238,6 +261,15 @@ public final class RaftConsensus implements Consensus, MessageSink {
         } finally {
             ended.countDown();
         }
+    }
+
+    private long clusterNanos() {
+        return clockwork.time().ofCluster().nanos();
+    }
+
+    /** Slow time may be quick again at any moment, so it is looked at as often as ever. */
+    private long rest() {
+        return clockwork.time().isSlowed() ? clockwork.tick().toNanos() : nextTick - clusterNanos();
     }
 
     /**
@@ -253,10 +285,10 @@ public final class RaftConsensus implements Consensus, MessageSink {
     }
 
     /** Ticks as often as due; a node that was paused does not make up for all of it. */
-    private long tick(long nextTick) throws IOException {
-        long now = clockwork.time().nanos();
+    private void tick() throws IOException {
+        long now = clusterNanos();
         if (now - nextTick < 0) {
-            return nextTick;
+            return;
         }
         long step = clockwork.tick().toNanos();
         long due = Math.min((now - nextTick) / step + 1, MOST_TICKS_AT_ONCE);
@@ -266,7 +298,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
         flush();
         status = loop.status();
         long next = nextTick + due * step;
-        return now - next >= 0 ? now + step : next;
+        nextTick = now - next >= 0 ? now + step : next;
     }
 
     /** Whoever is still at work when all else has been closed can only fail: that is no news. */

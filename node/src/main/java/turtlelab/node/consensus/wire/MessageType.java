@@ -2,7 +2,10 @@ package turtlelab.node.consensus.wire;
 
 import turtlelab.node.consensus.Message;
 
-/** The first byte of a message is the ordinal: append only, never reorder. */
+/**
+ * The first byte of a message is the ordinal: append only, never reorder. The relay of labctl has a
+ * word for each, in its {@code Head}.
+ */
 enum MessageType {
     PRE_VOTE_REQUEST,
     PRE_VOTE_ANSWER,

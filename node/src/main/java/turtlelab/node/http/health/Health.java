@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import turtlelab.node.base.Time;
 import turtlelab.node.consensus.Refusal;
 import turtlelab.node.front.plain.PlainReply;
 import turtlelab.node.front.plain.PlainRequest;
@@ -36,15 +37,17 @@ public final class Health implements PlainService {
 
     private final Replica replica;
     private final Duration patience;
+    private final Time time;
     private final LongAdder successes = new LongAdder();
     private final LongAdder failures = new LongAdder();
 
     /**
      * @param patience with the read
      */
-    public Health(Replica replica, Duration patience) {
+    public Health(Replica replica, Duration patience, Time time) {
         this.replica = replica;
         this.patience = patience;
+        this.time = time;
     }
 
     /** Answers whoever came through the HTTP server. */
@@ -118,6 +121,9 @@ public final class Health implements PlainService {
         }
         if (!isStarted()) {
             return CompletableFuture.completedFuture("NOT PUBLISHED YET");
+        }
+        if (time.isSlowed()) { // a read would come late, and its messages would fill the picture
+            return CompletableFuture.completedFuture("");
         }
         return replica.readPoint()
                 .thenApply(point -> point.confirmed() ? "" : reason(point))

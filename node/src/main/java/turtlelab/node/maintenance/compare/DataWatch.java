@@ -76,7 +76,8 @@ public final class DataWatch {
         if (leads) {
             alarms.tidy();
         }
-        if (time.isPast(dueAt) && (own.isUnclear() || (leads && isNews()))) {
+        // In slow motion no round would end in time, and each try would leave an entry.
+        if (time.isPast(dueAt) && !time.isSlowed() && (own.isUnclear() || (leads && isNews()))) {
             compare(PATIENCE);
         }
     }

@@ -3,11 +3,13 @@ package turtlelab.node.http.health;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.base.Bytes;
+import turtlelab.node.base.Time;
 import turtlelab.node.front.plain.PlainReply;
 import turtlelab.node.front.plain.PlainRequest;
 import turtlelab.node.front.plain.PlainService.Answer;
@@ -29,13 +31,13 @@ class HealthTest {
         "GET, /health/, false"
     })
     void onlyThePlainQuestionIsItsOwn(String method, String path, boolean known) {
-        var health = new Health(new FakeReplica(), Duration.ofSeconds(WAIT_SECONDS));
+        var health = new Health(new FakeReplica(), Duration.ofSeconds(WAIT_SECONDS), Time.SYSTEM);
         assertThat(health.knows(method, path)).isEqualTo(known);
     }
 
     @Test
     void whoExcludesAlarmsIsAnsweredElsewhere() {
-        var health = new Health(new FakeReplica(), Duration.ofSeconds(WAIT_SECONDS));
+        var health = new Health(new FakeReplica(), Duration.ofSeconds(WAIT_SECONDS), Time.SYSTEM);
         assertThat(health.ask(question("exclude=NOSPACE"))).isInstanceOf(Answer.Elsewhere.class);
     }
 
@@ -43,9 +45,33 @@ class HealthTest {
     void aReadThatDoesNotComeThroughInTimeIsAnIllness() throws Exception {
         var replica = new FakeReplica();
         replica.holdReads();
-        var reply = ask(new Health(replica, Duration.ofMillis(1)));
+        var reply = ask(new Health(replica, Duration.ofMillis(1), Time.SYSTEM));
         assertThat(reply.status()).isEqualTo(503);
         assertThat(reply.body()).contains("RANGE ERROR:context deadline exceeded");
+    }
+
+    @Test
+    void inASlowedLabItAsksNobody() throws Exception {
+        var replica = new FakeReplica();
+        replica.holdReads();
+        var slowed =
+                new Time() {
+                    @Override
+                    public long nanos() {
+                        return 0;
+                    }
+
+                    @Override
+                    public Instant now() {
+                        return Instant.EPOCH;
+                    }
+
+                    @Override
+                    public boolean isSlowed() {
+                        return true;
+                    }
+                };
+        assertThat(ask(new Health(replica, Duration.ofMillis(1), slowed)).status()).isEqualTo(200);
     }
 
     private static PlainReply ask(Health health) throws Exception {

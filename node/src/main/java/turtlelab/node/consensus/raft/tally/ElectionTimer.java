@@ -26,6 +26,11 @@ public final class ElectionTimer {
         return elapsed;
     }
 
+    /** How many ticks this timeout has. */
+    public int timeout() {
+        return timeout;
+    }
+
     /** Counts one tick; true when the timeout is over, which starts the next one. */
     public boolean tick() {
         elapsed++;

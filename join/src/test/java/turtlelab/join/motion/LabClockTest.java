@@ -1,0 +1,126 @@
+package turtlelab.join.motion;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.HandClock;
+
+class LabClockTest {
+    private final HandClock machine = new HandClock();
+    private Path file;
+    private LabClock warden;
+    private LabClock node;
+
+    @BeforeEach
+    void open(@TempDir Path folder) throws IOException {
+        file = folder.resolve("clock");
+        warden = LabClock.open(file, machine);
+        node = LabClock.open(file, machine);
+    }
+
+    private long labMillisIn(Duration ofMachine) {
+        long before = node.nanos();
+        machine.pause(ofMachine);
+        return Duration.ofNanos(node.nanos() - before).toMillis();
+    }
+
+    @Test
+    void timeRunsAtEachPaceAndNeverJumpsBetweenThem() {
+        assertThat(labMillisIn(Duration.ofSeconds(1))).isEqualTo(1000);
+        for (var pace : List.of(Pace.TENTH, Pace.HAND, Pace.HUNDREDTH, Pace.FULL)) {
+            long before = node.nanos();
+            warden.set(pace, Duration.ZERO);
+            assertThat(node.nanos()).isEqualTo(before);
+            assertThat(node.pace()).isEqualTo(pace).isEqualTo(LabClock.paceIn(file, machine));
+            assertThat(labMillisIn(Duration.ofSeconds(1)))
+                    .isEqualTo(Math.round(1000 * pace.rate()));
+        }
+    }
+
+    @Test
+    void aNodeThatWasPausedOrStartsLaterHasTheTimeOfTheOthers() throws IOException {
+        for (var pace : List.of(Pace.TENTH, Pace.FULL, Pace.HUNDREDTH, Pace.HAND)) {
+            warden.set(pace, Duration.ZERO);
+            machine.pause(Duration.ofSeconds(1));
+        }
+        assertThat(node.nanos())
+                .isEqualTo(Duration.ofMillis(1110).toNanos())
+                .isEqualTo(LabClock.open(file, machine).nanos());
+    }
+
+    @Test
+    void aLeapEndsByItself() {
+        warden.set(Pace.HAND, Duration.ofMillis(70));
+        assertThat(node.isLeaping()).isTrue();
+        assertThat(labMillisIn(Duration.ofSeconds(5))).isEqualTo(70);
+        assertThat(node.isLeaping()).isFalse();
+    }
+
+    @Test
+    void aClockThatStandsForTenMinutesRunsAgain() {
+        warden.set(Pace.HAND, Duration.ZERO);
+        assertThat(labMillisIn(Duration.ofMinutes(10).minusSeconds(1))).isZero();
+        assertThat(node.pace()).isEqualTo(Pace.HAND);
+        assertThat(labMillisIn(Duration.ofSeconds(3))).isEqualTo(2000);
+        assertThat(node.pace()).isEqualTo(Pace.FULL).isEqualTo(LabClock.paceIn(file, machine));
+    }
+
+    @Test
+    void withoutAFileTimeRunsAtFullSpeed() {
+        assertThat(LabClock.paceIn(file.resolveSibling("none"), machine)).isEqualTo(Pace.FULL);
+    }
+
+    @Test
+    void timeDoesNotGoBackWhenItsWriterIsHeldUpAfterHisLookAtTheClock() throws IOException {
+        var readings = new ArrayList<Long>();
+        var heldUp =
+                new Clock() {
+                    @Override
+                    public long nanos() {
+                        long then = machine.nanos();
+                        machine.pause(Duration.ofSeconds(5));
+                        readings.add(node.nanos());
+                        return then;
+                    }
+
+                    @Override
+                    public void pause(Duration length) {
+                        machine.pause(length);
+                    }
+                };
+        LabClock.open(file, heldUp).set(Pace.HAND, Duration.ZERO);
+        readings.add(node.nanos());
+        readings.add(warden.nanos());
+        assertThat(readings).hasSizeGreaterThan(2).isSorted();
+    }
+
+    @Test
+    void timeDoesNotGoBackWhileItsPaceChangesAllTheTime() throws IOException {
+        var setter = LabClock.open(file, Clock.SYSTEM);
+        var reader = LabClock.open(file, Clock.SYSTEM);
+        var changes =
+                CompletableFuture.runAsync(
+                        () -> {
+                            for (int i = 0; i < 100_000; i++) {
+                                setter.set(i % 2 == 0 ? Pace.HAND : Pace.FULL, Duration.ZERO);
+                            }
+                        });
+        long worst = 0;
+        for (long before = reader.nanos(); !changes.isDone(); ) {
+            long now = reader.nanos();
+            worst = Math.min(worst, now - before);
+            before = now;
+        }
+        assertThat(changes).isCompleted();
+        assertThat(worst).isZero();
+    }
+}
