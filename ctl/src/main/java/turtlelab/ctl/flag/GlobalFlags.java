@@ -1,6 +1,8 @@
 package turtlelab.ctl.flag;
 
+import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 import turtlelab.join.tls.TlsFiles;
 
 /** What the flags that every command takes have in common, whichever API it speaks. */
@@ -17,6 +19,11 @@ public final class GlobalFlags {
     /** The variable of the environment that stands for a flag. */
     public static String variable(String flag) {
         return PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
+    }
+
+    /** Puts this limit in place of one that was not named. */
+    public static void fallBack(Flags flags, Optional<Duration> limit, String flag) {
+        limit.ifPresent(it -> flags.putIfAbsent(flag, it.toSeconds() + "s"));
     }
 
     /**

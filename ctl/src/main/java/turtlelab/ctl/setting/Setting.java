@@ -1,6 +1,8 @@
 package turtlelab.ctl.setting;
 
+import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 import turtlelab.join.tls.TlsFiles;
@@ -12,6 +14,7 @@ import turtlelab.join.tls.TlsFiles;
  * @param guard asked before a member is added
  * @param snapshots who knows files with snapshots
  * @param certificates count where flags and variables name none
+ * @param patience how long a command may take where they name no limit; empty for the usual
  */
 public record Setting(
         Streams streams,
@@ -19,7 +22,19 @@ public record Setting(
         Clock time,
         AddGuard guard,
         Snapshots snapshots,
-        TlsFiles certificates) {
+        TlsFiles certificates,
+        Optional<Duration> patience) {
+
+    /** With the usual limits. */
+    public Setting(
+            Streams streams,
+            Map<String, String> environment,
+            Clock time,
+            AddGuard guard,
+            Snapshots snapshots,
+            TlsFiles certificates) {
+        this(streams, environment, time, guard, snapshots, certificates, Optional.empty());
+    }
 
     /** As etcdctl runs beside a cluster: nobody is asked, and no node's program is at hand. */
     public Setting(Streams streams, Map<String, String> environment, Clock time) {
@@ -28,15 +43,21 @@ public record Setting(
 
     /** The same on other streams. */
     public Setting on(Streams others) {
-        return new Setting(others, environment, time, guard, snapshots, certificates);
+        return new Setting(others, environment, time, guard, snapshots, certificates, patience);
     }
 
     /** The same under a guard, which is asked before a member is added. */
     public Setting guardedBy(AddGuard other) {
-        return new Setting(streams, environment, time, other, snapshots, certificates);
+        return new Setting(streams, environment, time, other, snapshots, certificates, patience);
     }
 
     public Setting with(TlsFiles others) {
-        return new Setting(streams, environment, time, guard, snapshots, others);
+        return new Setting(streams, environment, time, guard, snapshots, others, patience);
+    }
+
+    /** The same for a cluster that takes so long. */
+    public Setting waiting(Duration longest) {
+        return new Setting(
+                streams, environment, time, guard, snapshots, certificates, Optional.of(longest));
     }
 }

@@ -1,8 +1,10 @@
 package turtlelab.ctl.v3;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.display.Display;
@@ -12,7 +14,6 @@ import turtlelab.ctl.display.ProtobufDisplay;
 import turtlelab.ctl.display.SimpleDisplay;
 import turtlelab.ctl.display.TableDisplay;
 import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.FlagFailure;
 import turtlelab.ctl.flag.FlagSpec;
 import turtlelab.ctl.flag.Flags;
 import turtlelab.ctl.flag.GlobalFlags;
@@ -45,6 +46,7 @@ public final class V3Program {
     private final AddGuard guard;
     private final Snapshots files;
     private final TlsFiles certificates;
+    private final Optional<Duration> patience;
 
     public V3Program(Setting setting) {
         this.streams = setting.streams();
@@ -52,6 +54,7 @@ public final class V3Program {
         this.time = setting.time();
         this.guard = setting.guard();
         this.certificates = setting.certificates();
+        this.patience = setting.patience();
         this.files = setting.snapshots();
     }
 
@@ -67,6 +70,7 @@ public final class V3Program {
         var flags = flags(verb, words.subList(0, end));
         V3Flags.addEnvironment(verb, flags, environment, streams.err());
         GlobalFlags.fallBack(flags, certificates, "cert", "key", "cacert");
+        GlobalFlags.fallBack(flags, patience, V3Flags.COMMAND_TIMEOUT);
 
         if (flags.isOn(GlobalFlags.DEBUG)) {
             tellSettings(flags);

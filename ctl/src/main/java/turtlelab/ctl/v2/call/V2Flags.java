@@ -65,5 +65,7 @@ public final class V2Flags {
             }
         }
         GlobalFlags.fallBack(flags, setting.certificates(), CERT_FILE, KEY_FILE, CA_FILE);
+        GlobalFlags.fallBack(flags, setting.patience(), TIMEOUT);
+        GlobalFlags.fallBack(flags, setting.patience(), TOTAL_TIMEOUT);
     }
 }
