@@ -122,6 +122,7 @@ final class BenchCommand implements Callable<Integer> {
         var plan =
                 new Bench.Plan(engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
         check(plan);
+        session.requireFullSpeed();
         try (var progress = session.terminal().progress(session.streams())) {
             var results =
                     cold ? new ColdBench(plan, progress).run() : new Bench(plan, progress).run();

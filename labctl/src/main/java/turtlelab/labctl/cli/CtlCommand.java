@@ -1,6 +1,7 @@
 package turtlelab.labctl.cli;
 
 import java.nio.file.Files;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import turtlelab.ctl.setting.Setting;
 import turtlelab.join.cluster.Pass;
+import turtlelab.join.motion.Pace;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.labctl.cert.Bearer;
 import turtlelab.labctl.cli.join.LiveGuard;
@@ -18,6 +20,7 @@ import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.lab.Ports;
 
 /**
@@ -31,6 +34,7 @@ import turtlelab.labctl.lab.Ports;
             "Without --endpoints and ETCDCTL_ENDPOINTS to the lab that is raised here.",
             "In a secured lab it shows the certificate of root, unless another is named.",
             "A seat is stronger than ETCDCTL_ENDPOINTS.",
+            "While `labctl time` slows the lab it waits longer.",
             "`member add` asks the quorum guard first, since a new voter counts before it runs: it"
                     + " exits with 2 (with 1 in v2's form) when the newcomer could cost the quorum."
                     + " --force adds it all the same, as bin/etcdctl always does."
@@ -51,6 +55,13 @@ final class CtlCommand {
             Set.of(ENDPOINTS, "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS", "ETCDCTL_DISCOVERY_SRV");
     private static final String PLACE =
             "(--?(endpoints?|peers|discovery-srv)|-C|-D|-d)(=.*)?|-[dDC].+";
+
+    /** By the lab's clock: longer than a node takes to give up. */
+    private static final Duration PATIENCE = Duration.ofSeconds(10);
+
+    private static final Duration PATIENCE_BY_HAND = Duration.ofHours(1);
+    private static final String STANDS =
+            "labctl: time stands; what needs other turtles waits for `labctl time go`";
 
     private CtlCommand() {}
 
@@ -98,8 +109,18 @@ final class CtlCommand {
                 (hasCertificates ? meant.get() : Optional.<LiveLab>empty())
                         .filter(it -> it.lab().tls())
                         .map(it -> it.authority().files(Bearer.ROOT));
-        return setting.with(files.orElse(TlsFiles.NONE))
+        var pace = new Lodge(folder(session)).pace();
+        var patient = pace == Pace.FULL || meant.get().isEmpty() ? setting : slowed(setting, pace);
+        return patient.with(files.orElse(TlsFiles.NONE))
                 .guardedBy(new LiveGuard(() -> meant.get().map(LiveLab::pass).orElse(Pass.NONE)));
+    }
+
+    private static Setting slowed(Setting setting, Pace pace) {
+        if (pace != Pace.HAND) {
+            return setting.waiting(pace.stretch(PATIENCE));
+        }
+        setting.streams().err().println(STANDS);
+        return setting.waiting(PATIENCE_BY_HAND);
     }
 
     private static Optional<LiveLab> raised(Session session) {

@@ -8,14 +8,18 @@ import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.Tree;
 import turtlelab.drivers.local.Detached;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
+import turtlelab.join.motion.LabClock;
+import turtlelab.join.motion.Pace;
 import turtlelab.labctl.lab.background.OwnJava;
 
 /**
@@ -43,6 +47,38 @@ public final class Lodge {
         return path().resolve("warden.log");
     }
 
+    /** The clock that the nodes go by. While the warden lives he alone sets it. */
+    public LabClock clock() {
+        try {
+            return LabClock.open(clockFile(), Clock.SYSTEM);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** How the lab's time runs now. */
+    public Pace pace() {
+        return LabClock.paceIn(clockFile(), Clock.SYSTEM);
+    }
+
+    /**
+     * Throws a {@link LabFailure} in a slowed lab.
+     *
+     * @param why what is not possible then, as a clause
+     */
+    public void requireFullSpeed(String why) {
+        if (pace() != Pace.FULL) {
+            throw new LabFailure(
+                    LabFailure.Kind.REFUSED,
+                    "the time of this lab is slowed, so %s: run `labctl time full` first"
+                            .formatted(why));
+        }
+    }
+
+    private Path clockFile() {
+        return path().resolve("clock");
+    }
+
     /** Says what is relayed of nodes that start from now on. */
     public void relay(Relayed wanted) {
         folder.keep(WANTED, wanted.name());
@@ -67,11 +103,15 @@ public final class Lodge {
         if (relayed != relayed(node)) {
             folder.keep(WANTED + "." + node.name(), relayed.name());
         }
-        if (relayed == Relayed.NONE) {
-            return Map.of();
+        var environment = new HashMap<String, String>();
+        if (relayed != Relayed.NONE) {
+            summon();
+            environment.putAll(changes);
         }
-        summon();
-        return changes;
+        if (Files.exists(clockFile())) { // also past the relay: none may be quicker than its leader
+            environment.put(LabClock.VARIABLE, clockFile().toString());
+        }
+        return environment;
     }
 
     /** Whether the node's peers would be refused because the relay has not opened its port yet. */
@@ -96,12 +136,17 @@ public final class Lodge {
         return Files.exists(log()) && !isManned();
     }
 
-    /** Starts the warden, unless it runs. */
+    /** Starts the warden, unless it runs; a new one begins at full speed. */
     public synchronized void summon() {
         try {
             Files.createDirectories(path());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+        if (!Files.exists(clockFile())) {
+            var _ = clock();
+        } else if (pace() != Pace.FULL && !isManned()) {
+            clock().set(Pace.FULL, Duration.ZERO);
         }
         warden().launch(List.of(), OwnJava.running(MAIN, List.of()));
     }

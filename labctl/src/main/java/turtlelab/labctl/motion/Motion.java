@@ -2,7 +2,6 @@ package turtlelab.labctl.motion;
 
 import java.util.List;
 import java.util.function.Supplier;
-import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Source;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -17,10 +16,6 @@ public final class Motion {
      * @param lab gives the lab as it is now
      */
     public static List<Source> sources(Supplier<LiveLab> lab) {
-        return List.of(
-                listener -> {
-                    var remark = lab.get().lab().engine() + " runs at full speed.";
-                    listener.accept(new Event.Clock(1, false, remark));
-                });
+        return List.of(new LensSource(lab), new RelaySource(lab), new ClockSource(lab));
     }
 }

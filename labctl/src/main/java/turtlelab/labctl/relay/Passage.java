@@ -37,15 +37,17 @@ final class Passage {
     }
 
     /** Returns when the connection is over: false when nobody listens behind the relay. */
-    boolean serve(InetSocketAddress behind, Sky sky) {
+    boolean serve(InetSocketAddress behind, Sky sky, Gate gate) {
         try (caller;
                 node) {
             caller.socket().setTcpNoDelay(true);
             node.socket().setTcpNoDelay(true);
             node.socket().connect(behind, CONNECT_MILLIS);
+            var pump = new Pump(caller, node, this::link, sky);
+            var tap = new Tap(pump, this::link, gate);
             var there =
-                    Thread.ofPlatform().daemon().name("relay-there").start(() -> pumpThere(sky));
-            new Pump(node, caller, () -> link().back(), sky).run();
+                    Thread.ofPlatform().daemon().name("relay-there").start(() -> pump(pump, tap));
+            pumpBack(sky, gate.lookout(), tap);
             there.join(LAST_WORDS);
             return true;
         } catch (IOException | InterruptedException e) { // both ends hear of it
@@ -53,9 +55,28 @@ final class Passage {
         }
     }
 
-    private void pumpThere(Sky sky) {
+    /** A turtled sends no messages this way, but an etcd does. */
+    private void pumpBack(Sky sky, Lookout lookout, Tap there)
+            throws IOException, InterruptedException {
+        Supplier<Link> back = () -> link().back();
+        var pump = new Pump(node, caller, back, sky);
+        var meter = lookout.meter(back);
         try {
-            new Pump(caller, node, this::link, sky).run();
+            pump.run(
+                    bytes -> {
+                        if (lookout.isWatched() && there.isForeign()) {
+                            meter.count(bytes.remaining());
+                        }
+                        pump.pass(bytes);
+                    });
+        } finally {
+            lookout.forget(meter);
+        }
+    }
+
+    private void pump(Pump pump, Tap tap) {
+        try {
+            pump.run(tap);
         } catch (IOException | InterruptedException _) {
             reset();
         }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * wait in a queue, which a second thread empties when their time has come; a full queue stops the
  * sender, as a full window would.
  */
-final class Pump {
+final class Pump implements Outlet {
 
     private static final int BUFFER = 32 << 10;
     private static final int WINDOW = 1 << 20;
@@ -32,9 +32,18 @@ final class Pump {
     private final Sky sky;
     private final BlockingQueue<Packet> queue = new LinkedBlockingQueue<>();
     private final Semaphore window = new Semaphore(WINDOW);
-    private @Nullable Thread courier;
+    private volatile @Nullable Thread courier;
 
     private record Packet(ByteBuffer bytes, long arrival) {}
+
+    /** What sees to the bytes that were read, and has them passed. */
+    interface Course extends AutoCloseable {
+        void carry(ByteBuffer bytes) throws IOException, InterruptedException;
+
+        /** From here on it passes nothing. */
+        @Override
+        default void close() {}
+    }
 
     /** Who speaks is asked only when it matters, since that is work. */
     Pump(SocketChannel from, SocketChannel to, Supplier<Link> link, Sky sky) {
@@ -49,13 +58,15 @@ final class Pump {
      *
      * @throws IOException when the connection is lost
      */
-    void run() throws IOException, InterruptedException {
+    void run(Course course) throws IOException, InterruptedException {
         var bytes = ByteBuffer.allocate(BUFFER);
         try {
-            while (from.read(bytes.clear()) >= 0) {
-                pass(bytes.flip());
+            try (course) {
+                while (from.read(bytes.clear()) >= 0) {
+                    course.carry(bytes.flip());
+                }
             }
-            if (!sky.isClear() && sky.over(link.get()).cut()) {
+            if (weather().cut()) {
                 throw new IOException("the sender has given up");
             }
             awaitRoom(WINDOW);
@@ -67,7 +78,8 @@ final class Pump {
         }
     }
 
-    private void pass(ByteBuffer bytes) throws IOException, InterruptedException {
+    @Override
+    public void pass(ByteBuffer bytes) throws IOException, InterruptedException {
         if (window.availablePermits() == WINDOW && isFair()) {
             write(bytes);
             return;
@@ -75,11 +87,17 @@ final class Pump {
         if (courier == null) {
             courier = Thread.ofVirtual().name("relay-courier").start(this::deliverAll);
         }
-        awaitRoom(bytes.remaining() + OVERHEAD);
-        queue.add(
-                new Packet(
-                        ByteBuffer.allocate(bytes.remaining()).put(bytes).flip(),
-                        sky.arrival(link.get())));
+        while (bytes.hasRemaining()) {
+            var piece = new byte[Math.min(bytes.remaining(), BUFFER)];
+            bytes.get(piece);
+            awaitRoom(piece.length + OVERHEAD);
+            queue.add(new Packet(ByteBuffer.wrap(piece), sky.arrival(link.get())));
+        }
+    }
+
+    @Override
+    public Weather weather() {
+        return sky.isClear() ? Weather.FAIR : sky.over(link.get());
     }
 
     private boolean isFair() {

@@ -19,6 +19,7 @@ public final class Relay implements AutoCloseable {
     private final InetSocketAddress behind;
     private final Function<InetSocketAddress, Link> links;
     private final Sky sky;
+    private final Gate gate;
     private final Set<Passage> passages = ConcurrentHashMap.newKeySet();
 
     /**
@@ -31,11 +32,13 @@ public final class Relay implements AutoCloseable {
             ServerSocketChannel door,
             InetSocketAddress behind,
             Function<InetSocketAddress, Link> links,
-            Sky sky) {
+            Sky sky,
+            Gate gate) {
         this.door = door;
         this.behind = behind;
         this.links = links;
         this.sky = sky;
+        this.gate = gate;
         Thread.ofPlatform().daemon().name("relay-door").start(this::acceptAll);
     }
 
@@ -68,7 +71,7 @@ public final class Relay implements AutoCloseable {
     /** Nodes know by a refusal that a peer is dead, so the door goes as soon as the node has. */
     private void serve(Passage passage) {
         try {
-            if (!passage.serve(behind, sky)) {
+            if (!passage.serve(behind, sky, gate)) {
                 door.close();
             }
         } catch (IOException e) {

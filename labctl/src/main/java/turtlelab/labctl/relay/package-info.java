@@ -1,4 +1,4 @@
-/** Passes TCP connections on, each direction in its own weather. Knows nothing of labs. */
+/** Passes TCP connections on, each direction in its own weather, and shows or holds messages. */
 @NullMarked
 package turtlelab.labctl.relay;
 

@@ -19,6 +19,7 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Relayed;
+import turtlelab.labctl.relay.Gate;
 import turtlelab.labctl.relay.Link;
 import turtlelab.labctl.relay.Relay;
 import turtlelab.labctl.relay.Sky;
@@ -33,6 +34,7 @@ final class Relays {
     private static final String STRANGER = "(stranger)";
 
     private final Daemons daemons;
+    private final Gate gate;
     private final Sky sky = new Sky(Clock.SYSTEM, new SplittableRandom());
     private final Map<Door, Relay> open = new HashMap<>();
     private final Set<NodeSpec> starting = new HashSet<>();
@@ -41,7 +43,8 @@ final class Relays {
 
     private record Door(NodeSpec node, long pid, int port) {}
 
-    Relays(Daemons daemons) {
+    Relays(Daemons daemons, Gate gate) {
+        this.gate = gate;
         this.daemons = daemons;
     }
 
@@ -100,7 +103,8 @@ final class Relays {
                         socket,
                         behind,
                         caller.andThen(it -> new Link(it, door.node().name())),
-                        sky));
+                        sky,
+                        gate));
     }
 
     private static boolean listens(InetSocketAddress address) {

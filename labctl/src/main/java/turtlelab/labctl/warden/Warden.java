@@ -19,6 +19,8 @@ import turtlelab.labctl.fault.Means;
 import turtlelab.labctl.fault.kind.Climate;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.relay.Gate;
+import turtlelab.labctl.relay.Lookout;
 import turtlelab.labctl.render.Progress;
 
 /**
@@ -33,7 +35,7 @@ public final class Warden {
     private static final Path OWN_FOLDER = Path.of("/proc/self/cwd");
 
     private final Daemons daemons = new Daemons();
-    private final Relays relays = new Relays(daemons);
+    private final Relays relays;
     private final Famine famine = new Famine();
     private final List<Post<?>> posts;
     private volatile LiveLab lab;
@@ -42,6 +44,13 @@ public final class Warden {
 
     private Warden(LiveLab lab) {
         this.lab = lab;
+        var gate = new Gate(lab.lodge().clock(), new Lookout(Clock.SYSTEM, Book::now));
+        relays = new Relays(daemons, gate);
+        try {
+            Gatekeeper.open(lab.lodge(), gate);
+        } catch (IOException e) { // links go on, at full speed and unseen
+            log(e);
+        }
         var inherited = new Book(lab.lodge()).read().faults();
         posts =
                 List.of(

@@ -7,9 +7,11 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import turtlelab.join.base.Clock;
+import turtlelab.join.motion.LabClock;
 
 /** Round trips to an echo, directly and through a relay; {@code .ci/costs} runs it. */
 final class RelayCost {
@@ -20,6 +22,9 @@ final class RelayCost {
 
     public static void main(String[] words) throws IOException {
         var anywhere = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        var clock = Files.createTempFile("relay", ".clock");
+        var gate = new Gate(LabClock.open(clock, Clock.SYSTEM), new Lookout(Clock.SYSTEM, () -> 0));
+        Files.delete(clock);
         try (var echo = ServerSocketChannel.open().bind(anywhere);
                 var door = ServerSocketChannel.open().bind(anywhere);
                 var _ =
@@ -27,7 +32,8 @@ final class RelayCost {
                                 door,
                                 (InetSocketAddress) echo.getLocalAddress(),
                                 _ -> new Link("a", "b"),
-                                new Sky(Clock.SYSTEM, new SplittableRandom(1)))) {
+                                new Sky(Clock.SYSTEM, new SplittableRandom(1)),
+                                gate)) {
             double added = (medianTrip(echo, door, 256) - medianTrip(echo, echo, 256)) / 2e6;
             System.out.printf(
                     "relay: adds %.3f ms each way, carries %.0f MB a second%n",

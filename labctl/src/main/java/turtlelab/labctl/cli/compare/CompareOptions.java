@@ -48,6 +48,7 @@ final class CompareOptions {
             throw new IllegalStateException("used outside of a command line");
         }
         var session = ((Session.Source) verb.root().userObject()).session();
+        session.requireFullSpeed();
         Comparison comparison;
         try (var progress = session.terminal().progress(session.streams());
                 var _ = SpareLab.closedAtCtrlC(progress)) {

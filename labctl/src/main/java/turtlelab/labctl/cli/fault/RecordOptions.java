@@ -88,6 +88,7 @@ final class RecordOptions {
     /** Leaves a whole history in a new file; after Ctrl-C, one that is cut off. */
     void record(LabOptions lab, Path file) throws IOException, InterruptedException {
         var subject = subject(lab);
+        subject.lab().ifPresent(it -> it.lodge().requireFullSpeed("a check would prove nothing"));
         var script = faults.isEmpty() ? Script.NONE : how.script(faults, lab);
         var plan = plan(subject, script);
         var err = lab.session().streams().err();

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import turtlelab.join.motion.Pace;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.lab.Lab;
@@ -103,9 +104,13 @@ public final class Printed {
     public static String json(LiveLab lab, Look look) {
         var nodes = JsonNodeFactory.instance.arrayNode();
         var faults = new Faults(lab, Progress.silent()).inForce();
+        var pace = lab.lodge().pace();
         for (var report : look.reports()) {
             var json = nodes.addObject();
             fill(json, lab, report);
+            if (pace != Pace.FULL) {
+                json.put("time", pace.toString());
+            }
             faults.stream()
                     .filter(it -> it.touches(report.node().name()))
                     .forEach(it -> json.withArray("faults").add(it.words()));

@@ -10,6 +10,7 @@ import turtlelab.join.base.Streams;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.roster.Roster;
 import turtlelab.labctl.render.Progress;
@@ -64,6 +65,11 @@ public record Session(
         // A class shares the checkout, and may not write to it.
         var project = surroundings.programs().project().filter(_ -> seat().isEmpty());
         return project.orElse(folder).resolve(LabFile.NAME);
+    }
+
+    /** Throws for a verb that measures, while the lab of this folder is slowed. */
+    public void requireFullSpeed() {
+        new Lodge(LabFolder.beside(labFile(), seat())).requireFullSpeed("nothing is measured");
     }
 
     /**

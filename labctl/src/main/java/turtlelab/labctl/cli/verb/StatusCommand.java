@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.join.motion.Pace;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.Nodes;
@@ -15,6 +16,7 @@ import turtlelab.labctl.cli.open.PrintedFaults;
 import turtlelab.labctl.incident.Dossier;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.motion.PaceWords;
 
 /** {@code labctl status}. */
 @Command(
@@ -73,6 +75,10 @@ public final class StatusCommand implements Callable<Integer> {
         Printed.table(look, terminal).forEach(out::println);
         out.print(Printed.settings(lab.lab()));
         PrintedFaults.lines(lab).forEach(out::println);
+        var pace = lab.lodge().pace();
+        if (pace != Pace.FULL) {
+            out.println(PaceWords.headline(pace) + " `labctl time full` ends that.");
+        }
         if (!new Dossier(lab.folder()).isAtHome()) { // there the learner finds the cure
             out.print(Printed.room(look));
         }

@@ -63,6 +63,7 @@ public final class Add {
      * @throws LabFailure when the name is taken, the cluster is not healthy, or it refuses
      */
     public NodeSpec run(String name) throws InterruptedException {
+        lab.lodge().requireFullSpeed("a newcomer would not catch up in time");
         var nodes = lab.lab().nodes();
         if (nodes.stream().anyMatch(node -> node.name().equals(name))) {
             throw new LabFailure(

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Deadline;
+import turtlelab.join.motion.Pace;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Health;
 import turtlelab.labctl.lab.look.Look;
@@ -27,6 +28,8 @@ public final class AwaitHealthy {
     private static final Duration SHORTEST = Duration.ofMillis(100);
     private static final Duration LONGEST = Duration.ofSeconds(2);
     private static final int ROUNDS = 2;
+    private static final String SLOWED =
+            "time is slowed, so labctl does not wait for a leader: see `labctl time`";
     private static final int LOG_LINES = 15;
     private static final Set<Health> ENDED =
             Set.of(Health.STOPPED, Health.UNPROVISIONED, Health.REMOVED);
@@ -62,6 +65,10 @@ public final class AwaitHealthy {
                 rounds++;
                 continue;
             }
+            if (isSlowed(look)) {
+                progress.note(SLOWED);
+                break;
+            }
             rounds = 0;
             if (deadline.isOver()) {
                 throw late(look);
@@ -71,6 +78,12 @@ public final class AwaitHealthy {
         for (var node : awaited) {
             awaitRelay(node);
         }
+    }
+
+    /** Whether all answer, and the rest would take minutes, or for ever. */
+    private boolean isSlowed(Look look) {
+        return look.reports().stream().allMatch(it -> ANSWERING.contains(it.health()))
+                && lab.lodge().pace() != Pace.FULL;
     }
 
     /** A lone node is healthy without it, and an etcd that joins gives up at the first refusal. */

@@ -51,6 +51,7 @@ public final class Replace {
      *     come back
      */
     public void run(NodeSpec node) throws InterruptedException {
+        requireFullSpeed(node);
         var look = Look.settled(lab);
         new Room(lab).checkIdle(List.of(node)); // before the member goes
         var joining = new Joining(lab, lab.client(witness(look, node)), true);
@@ -74,6 +75,7 @@ public final class Replace {
 
     /** Replaces several. All go first: a cluster takes no new member while it misses an old one. */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
+        nodes.forEach(this::requireFullSpeed);
         for (var node : nodes.stream().skip(1).toList()) {
             var look = Look.settled(lab);
             remove(new Joining(lab, lab.client(witness(look, node)), true), look, node);
@@ -81,6 +83,10 @@ public final class Replace {
         for (var node : nodes) {
             run(node);
         }
+    }
+
+    private void requireFullSpeed(NodeSpec node) {
+        lab.lodge().requireFullSpeed("`labctl replace " + node.name() + "` would not end in time");
     }
 
     /** Another member that takes part, the leader if that is another. */

@@ -1,0 +1,84 @@
+package turtlelab.labctl.cli.time;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
+import java.util.List;
+import turtlelab.join.motion.Pace;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.motion.PaceWords;
+import turtlelab.labctl.relay.Passing;
+import turtlelab.labctl.render.Table;
+
+/**
+ * The time of a lab as text: lines for people, JSON for programs.
+ *
+ * @param happened by a step, in sentences; empty when none was taken
+ */
+record PrintedTime(LiveLab lab, Pace pace, List<String> happened, List<Passing> held) {
+
+    private static final int MOST_ROWS = 20;
+
+    List<String> lines(int width) {
+        var lines = new ArrayList<>(happened);
+        if (happened.isEmpty()) {
+            var words = new PaceWords(lab);
+            lines.add(words.remark(pace));
+            words.obstacle().ifPresent(lines::add);
+            lines.addAll(PaceWords.forClients(pace));
+        }
+        if (pace == Pace.HAND) {
+            lines.addAll(
+                    held.isEmpty()
+                            ? List.of("No message is held: `labctl time next` lets time go on.")
+                            : table(width));
+        }
+        return lines;
+    }
+
+    private List<String> table(int width) {
+        var table = new Table("HELD", "FROM", "TO", "KIND", "TERM", "INDEX", "ENTRIES");
+        for (var message : held.subList(0, Math.min(held.size(), MOST_ROWS))) {
+            table.row(
+                    Long.toString(message.number()),
+                    message.link().from(),
+                    message.link().to(),
+                    message.kind(),
+                    Long.toString(message.term()),
+                    orDash(message.index()),
+                    orDash(message.entries()));
+        }
+        var lines = new ArrayList<>(table.lines(width));
+        if (held.size() > MOST_ROWS) {
+            lines.add("and %d more, which --json lists".formatted(held.size() - MOST_ROWS));
+        }
+        return lines;
+    }
+
+    private static String orDash(long number) {
+        return number == 0 ? "-" : Long.toString(number);
+    }
+
+    String json() {
+        var words = new PaceWords(lab);
+        var json =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("pace", pace.toString())
+                        .put("rate", pace.rate())
+                        .put("changeable", words.obstacle().isEmpty())
+                        .put("remark", words.obstacle().orElseGet(() -> words.remark(pace)));
+        happened.forEach(json.putArray("happened")::add);
+        var messages = json.putArray("held");
+        for (var message : held) {
+            messages.addObject()
+                    .put("number", message.number())
+                    .put("from", message.link().from())
+                    .put("to", message.link().to())
+                    .put("kind", message.kind())
+                    .put("term", message.term())
+                    .put("index", message.index())
+                    .put("entries", message.entries());
+        }
+        return json.toPrettyString();
+    }
+}

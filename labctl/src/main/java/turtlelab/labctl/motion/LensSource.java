@@ -1,0 +1,67 @@
+package turtlelab.labctl.motion;
+
+import java.io.IOException;
+import java.net.SocketTimeoutException;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Source;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.join.motion.Pace;
+import turtlelab.labctl.lab.LiveLab;
+
+/** Follows the lens of each node that the lab has now, on a thread for each. */
+final class LensSource implements Source {
+
+    private static final Duration ROUND = Duration.ofMillis(250);
+    private static final Duration LOOK = Duration.ofMillis(50);
+    private static final Duration PATIENCE = Duration.ofSeconds(1);
+
+    private final Supplier<LiveLab> lab;
+
+    LensSource(Supplier<LiveLab> lab) {
+        this.lab = lab;
+    }
+
+    @Override
+    public void follow(Consumer<Event> listener) throws InterruptedException {
+        var names = new ConcurrentHashMap<String, String>();
+        var threads = new HashMap<NodeSpec, Thread>();
+        try {
+            while (true) {
+                var now = lab.get();
+                threads.values().removeIf(it -> !it.isAlive());
+                for (var node : now.lab().nodes()) {
+                    if (!threads.containsKey(node) && LensLine.reaches(now, node)) {
+                        var teller = new SightTeller(node.name(), names, listener);
+                        Runnable work = () -> followNode(now, node, teller);
+                        threads.put(node, Thread.ofVirtual().name("lens").start(work));
+                    }
+                }
+                now.time().pause(ROUND);
+            }
+        } finally {
+            threads.values().forEach(Thread::interrupt);
+        }
+    }
+
+    /** Ends with the node's daemon; the next round finds the next one. */
+    private static void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
+        try (var lens = new LensLine(lab, node)) {
+            while (true) {
+                try {
+                    var sight = lens.look(teller.lastIndex(), teller.lastTerm(), PATIENCE);
+                    teller.tell(sight, lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                } catch (SocketTimeoutException _) { // it is paused, and says nothing meanwhile
+                    continue;
+                }
+                lab.time().pause(LOOK);
+            }
+        } catch (IOException | InterruptedException _) {
+            return;
+        }
+    }
+}

@@ -1,0 +1,86 @@
+package turtlelab.labctl.motion;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.drivers.api.Capability;
+import turtlelab.join.motion.Pace;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Relayed;
+import turtlelab.labctl.relay.Passing;
+
+/** What users are told about the time of a lab. */
+public record PaceWords(LiveLab lab) {
+
+    private static final String PICTURE = " The picture is live all the same.";
+
+    /** Why the time of this lab cannot be slowed, by what it was raised with. */
+    public Optional<String> obstacle() {
+        if (lab.lab().engine() != Engine.TURTLED) {
+            return Optional.of(
+                    "Only turtled can be slowed down: `labctl up --engine turtled`." + PICTURE);
+        }
+        if (!lab.driver().capabilities().contains(Capability.RELAY)) {
+            return Optional.of(
+                    "Only the turtles of the drivers local and netns share a clock that can be"
+                            + " slowed down: `labctl up --driver local`."
+                            + PICTURE);
+        }
+        if (lab.lodge().wanted().orElse(Relayed.NONE) == Relayed.NONE) {
+            return Optional.of(
+                    "Slow motion needs the relay: `labctl up --relay peers && labctl restart`.");
+        }
+        return Optional.empty();
+    }
+
+    /** How time runs, in a sentence. */
+    public static String headline(Pace pace) {
+        return switch (pace) {
+            case FULL -> "Time runs at full speed.";
+            case TENTH -> "Time runs at a tenth, for all turtles.";
+            case HUNDREDTH -> "Time runs at a hundredth, for all turtles.";
+            case HAND -> "Time stands, for all turtles.";
+        };
+    }
+
+    /** The same, and what becomes of messages. */
+    public String remark(Pace pace) {
+        if (pace == Pace.FULL) {
+            return headline(pace);
+        }
+        if (lab.lab().tls()) {
+            return headline(pace) + " Messages are encrypted, so they pass unseen and at once.";
+        }
+        return headline(pace)
+                + (pace == Pace.HAND
+                        ? " Each message waits until you let it go."
+                        : " Messages walk, so that you can see them.");
+    }
+
+    /** What clients will notice, a line for each. */
+    public static List<String> forClients(Pace pace) {
+        if (pace == Pace.FULL) {
+            return List.of();
+        }
+        var lease =
+                pace == Pace.HAND
+                        ? "No lease ends meanwhile."
+                        : "A lease of 10 s now lasts %d s."
+                                .formatted(pace.stretch(Duration.ofSeconds(10)).toSeconds());
+        return List.of(
+                "`labctl ctl` waits longer. etcdctl gives up after 5 s: add --command-timeout 10m.",
+                "A write that timed out may still be done.",
+                lease + " Keys of the v2 API with a TTL go by the wall clock.");
+    }
+
+    /** A message in a few words. */
+    public static String describe(Passing message) {
+        return "%d (%s from %s to %s)"
+                .formatted(
+                        message.number(),
+                        message.kind(),
+                        message.link().from(),
+                        message.link().to());
+    }
+}

@@ -1,0 +1,72 @@
+package turtlelab.labctl.cli.time;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.motion.Pace;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.Lodge;
+import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.labctl.stage.TestLabs;
+
+/** What {@code labctl time} refuses, and what other verbs do in a slowed lab. */
+class TimeCommandTest {
+    @TempDir Path folder;
+    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+
+    @BeforeEach
+    void raise() throws IOException {
+        TestLabs.writeFile(folder, 125, 1);
+        assertThat(labctl("up").exitCode()).isZero();
+    }
+
+    private Called labctl(String line) {
+        return Called.labctl(folder, driver, line.split(" ", -1));
+    }
+
+    private void slow(Pace pace) throws IOException {
+        var lodge = new Lodge(new LabFolder(folder.resolve(".lab")));
+        Files.createDirectories(lodge.path());
+        lodge.clock().set(pace, Duration.ZERO);
+    }
+
+    @Test
+    void whatCannotBeDoneIsRefusedWithItsCure() {
+        assertRefused("time tenth", 2, "Only turtled can be slowed down");
+        assertRefused("time next", 2, "run `labctl time hand`");
+        assertRefused("time go", 2, "run `labctl time hand`");
+        assertRefused("time slow", 1, "use full, tenth, hundredth, hand, next, go or lose");
+        assertRefused("time lose", 1, "`labctl time` lists them");
+        assertRefused("time go x", 1, "x is no number of a message");
+        assertRefused("time full 3", 1, "takes no number");
+        assertThat(labctl("time full").exitCode()).isZero();
+        assertThat(labctl("time --json").out()).contains("\"changeable\" : false");
+    }
+
+    @Test
+    void aSlowedLabSaysSoAndIsNeitherMeasuredNorGivenMembers() throws IOException {
+        assertThat(labctl("status").out()).doesNotContain("Time");
+        slow(Pace.HUNDREDTH);
+        assertThat(labctl("status").out()).contains("Time runs at a hundredth");
+        assertThat(labctl("status --json").out()).contains("\"time\" : \"hundredth\"");
+        for (var verb :
+                List.of("bench", "compare add", "check --for 1s", "add", "replace turtle1")) {
+            assertRefused(verb, 2, "run `labctl time full` first");
+        }
+    }
+
+    private void assertRefused(String line, int exitCode, String words) {
+        var called = labctl(line);
+        assertThat(called.err()).as(line).contains(words);
+        assertThat(called.exitCode()).as(line).isEqualTo(exitCode);
+    }
+}

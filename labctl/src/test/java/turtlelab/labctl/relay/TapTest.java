@@ -1,0 +1,242 @@
+package turtlelab.labctl.relay;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.motion.LabClock;
+import turtlelab.join.motion.Pace;
+
+/** What comes out of a relay for the frames that go in, at each pace. */
+class TapTest {
+    private static final Link LINK = new Link("a", "b");
+    private static final byte[] MAGIC = {(byte) 0xa7, 'T', 'L', 'R', '1'};
+    private static final byte[] PING = ByteBuffer.allocate(17).putInt(9).put(8, (byte) 3).array();
+    private static final int VOTE = 2;
+    private static final int APPEND = 4;
+    private static final int HEARTBEAT = 7;
+
+    private final AtomicLong nanos = new AtomicLong();
+    private final ByteArrayOutputStream arrived = new ByteArrayOutputStream();
+    private volatile Weather weather = Weather.FAIR;
+    private LabClock clock;
+    private Gate gate;
+    private Tap tap;
+
+    @BeforeEach
+    void connect(@TempDir Path folder) throws IOException {
+        var time =
+                new Clock() {
+                    @Override
+                    public long nanos() {
+                        return nanos.get();
+                    }
+
+                    @Override
+                    public void pause(Duration length) throws InterruptedException {
+                        Clock.SYSTEM.pause(length); // the porter's, who must not move the time
+                    }
+                };
+        clock = LabClock.open(folder.resolve("clock"), time);
+        gate = new Gate(clock, new Lookout(time, () -> nanos.get() / 1_000_000));
+        var outlet =
+                new Outlet() {
+                    @Override
+                    public void pass(ByteBuffer bytes) {
+                        var copy = new byte[bytes.remaining()];
+                        bytes.get(copy);
+                        arrived.writeBytes(copy);
+                    }
+
+                    @Override
+                    public Weather weather() {
+                        return weather;
+                    }
+                };
+        tap = new Tap(outlet, () -> LINK, gate);
+    }
+
+    @AfterEach
+    void hangUp() {
+        tap.close();
+    }
+
+    /** In term 3, about the entry behind this one. */
+    private static byte[] message(int type, long previous) {
+        var frame = ByteBuffer.allocate(100).putInt(92).putInt(0).put((byte) 2).put((byte) type);
+        return frame.putLong(1)
+                .putLong(2)
+                .putLong(3)
+                .putLong(previous)
+                .putLong(3)
+                .putLong(0)
+                .putInt(1)
+                .array();
+    }
+
+    private static byte[] all(byte[]... parts) {
+        var all = new ByteArrayOutputStream();
+        Stream.of(parts).forEach(all::writeBytes);
+        return all.toByteArray();
+    }
+
+    private void send(byte[]... parts) throws Exception {
+        tap.carry(ByteBuffer.wrap(all(parts)));
+    }
+
+    private void awaitArrived(byte[]... parts) throws InterruptedException {
+        var expected = all(parts);
+        Deadline.in(Duration.ofSeconds(30), Clock.SYSTEM)
+                .await(Duration.ofMillis(2), () -> arrived.size() >= expected.length);
+        assertThat(arrived.toByteArray()).isEqualTo(expected);
+    }
+
+    private void set(Pace pace) {
+        gate.set(pace, Duration.ofMillis(100));
+    }
+
+    private void pass(Duration time) {
+        nanos.addAndGet(time.toNanos());
+    }
+
+    @Test
+    void messagesAreSeenHoweverTheirBytesAreCut() throws Exception {
+        var stream = all(MAGIC, message(APPEND, 8), PING, message(VOTE, 9));
+        try (var reader = gate.lookout().watch()) {
+            for (byte each : stream) {
+                send(new byte[] {each});
+            }
+            awaitArrived(stream);
+            assertThat(reader.news().messages())
+                    .extracting(Passing::kind, Passing::term, Passing::index, Passing::entries)
+                    .containsExactly(tuple("append", 3L, 9L, 1), tuple("vote", 3L, 9L, 0));
+        }
+    }
+
+    @Test
+    void aFloodIsCountedAndCrowdsOutNoVote() throws Exception {
+        send(MAGIC, message(APPEND, 0));
+        try (var reader = gate.lookout().watch()) {
+            for (int i = 0; i < 105; i++) {
+                send(message(APPEND, i));
+            }
+            send(message(VOTE, 0));
+            pass(Duration.ofMillis(100));
+            var news = reader.news();
+            assertThat(news.messages())
+                    .hasSize(6)
+                    .last()
+                    .extracting(Passing::kind)
+                    .isEqualTo("vote");
+            assertThat(news.flows())
+                    .containsExactly(new Lookout.Flow(LINK, Map.of("append", 100L), 10_000));
+        }
+    }
+
+    @Test
+    void anotherProtocolIsCountedAndNeverHeld() throws Exception {
+        set(Pace.HAND);
+        var request = "GET /members HTTP/1.1".getBytes(UTF_8);
+        try (var reader = gate.lookout().watch()) {
+            send(request);
+            awaitArrived(request);
+            pass(Duration.ofMillis(100));
+            assertThat(reader.news().flows())
+                    .containsExactly(new Lookout.Flow(LINK, Map.of(), request.length));
+        }
+    }
+
+    @Test
+    void byHandPingsPassAndMessagesGoOrAreLostInAnyOrder() throws Exception {
+        set(Pace.HAND);
+        send(MAGIC, message(APPEND, 1), message(APPEND, 2), PING, message(APPEND, 3));
+        awaitArrived(MAGIC, PING);
+        assertThat(gate.lose(2) && gate.go(3)).isTrue();
+        awaitArrived(MAGIC, PING, message(APPEND, 3));
+        assertThat(gate.go(2) || gate.lose(3)).isFalse();
+        assertThat(gate.state().held()).extracting(Passing::index).containsExactly(2L);
+    }
+
+    @Test
+    void aChangeOfPaceInTheMiddleOfAFrameTearsNothing() throws Exception {
+        var front = Arrays.copyOf(message(APPEND, 1), 40);
+        var rear = Arrays.copyOfRange(message(APPEND, 1), 40, 100);
+        send(MAGIC, front);
+        set(Pace.HAND);
+        send(rear, message(VOTE, 2), front);
+        awaitArrived(MAGIC, front, rear);
+        set(Pace.FULL);
+        send(rear, PING);
+        awaitArrived(MAGIC, front, rear, message(VOTE, 2), front, rear, PING);
+    }
+
+    @Test
+    void inSlowMotionAMessageWalksForATenthOfTheElectionTimeoutAtMost() throws Exception {
+        gate.set(Pace.TENTH, Duration.ofMillis(50));
+        send(MAGIC, message(APPEND, 1));
+        pass(Duration.ofMillis(499));
+        send(PING);
+        awaitArrived(MAGIC, PING);
+        assertThat(gate.state().messages()).extracting(Passing::arrives).containsExactly(500L);
+        pass(Duration.ofMillis(1));
+        awaitArrived(MAGIC, PING, message(APPEND, 1));
+    }
+
+    @Test
+    void heartbeatsPassALeapAndAnythingElseEndsIt() throws Exception {
+        set(Pace.HUNDREDTH);
+        gate.leap(Duration.ofSeconds(1), 0);
+        send(MAGIC, message(HEARTBEAT, 1));
+        assertThat(clock.isLeaping()).isTrue();
+        send(message(VOTE, 1));
+        awaitArrived(MAGIC, message(HEARTBEAT, 1));
+        gate.leap(Duration.ofSeconds(1), 0);
+        assertThat(clock.isLeaping()).as("nor does one begin that has missed it").isFalse();
+    }
+
+    @Test
+    void tenMinutesAfterTheLastStepAllThatIsHeldGoesOn() throws Exception {
+        set(Pace.HAND);
+        send(MAGIC, message(APPEND, 1), message(APPEND, 2));
+        pass(Duration.ofMinutes(9));
+        assertThat(gate.lose(1)).isTrue();
+        pass(Duration.ofMinutes(9));
+        assertThat(gate.state().held()).hasSize(1);
+        pass(Duration.ofMinutes(1));
+        awaitArrived(MAGIC, message(APPEND, 2));
+    }
+
+    @Test
+    void aMessageIsLostOnACutLinkAtAFullGateAndWithItsConnection() throws Exception {
+        set(Pace.HAND);
+        try (var reader = gate.lookout().watch()) {
+            weather = Weather.CUT;
+            send(MAGIC, message(VOTE, 0));
+            weather = Weather.FAIR;
+            for (int i = 0; i < 1001; i++) {
+                send(message(VOTE, 1));
+            }
+            assertThat(gate.state().held()).hasSize(1000);
+            tap.close();
+            assertThat(reader.news().messages())
+                    .filteredOn(it -> it.fate() == Passing.Fate.LOST)
+                    .hasSize(1002);
+            awaitArrived(MAGIC);
+        }
+    }
+}
