@@ -55,7 +55,6 @@ public record Deed(Verb verb, List<String> words) {
         LESSON_RESET,
         LESSON_NEXT;
 
-        @SuppressWarnings("ImmutableEnumChecker") // made by List.of
         private final List<Word> takes;
 
         Verb(Word... takes) {
