@@ -32,7 +32,7 @@ public final class Catalogue {
                 "molasses",
                 "Every write is slow since two o'clock",
                 """
-                Orders took a few milliseconds until two o'clock. Now they take up to 300. All \
+                Orders took a few milliseconds until two o'clock. Now they take 300. All \
                 turtles call themselves healthy, and their disks are idle.\
                 """,
                 new Incident.Par(2, 2),
@@ -137,7 +137,7 @@ public final class Catalogue {
                                 new Incident.Sign(
                                         "labctl ctl endpoint status",
                                         "endpoint status",
-                                        "a database as large as its quota")),
+                                        "a database above its quota")),
                         """
                         `labctl ctl compaction REVISION`, `labctl ctl defrag`, `labctl ctl alarm \
                         disarm`. The setting auto-compaction-retention prevents it.\
@@ -308,7 +308,7 @@ public final class Catalogue {
                 List.of(
                         "Compare the shop's revision in `labctl incident` with the cluster's.",
                         "Revisions never go down within one cluster. What else went back with"
-                            + " them?",
+                                + " them?",
                         """
                         Restart the shop. Then write the missing orders again, from the list of \
                         acknowledged ones.\

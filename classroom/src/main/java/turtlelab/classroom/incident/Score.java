@@ -16,6 +16,15 @@ public record Score(List<Cost> costs) {
     public record Cost(int points, String reason) {}
 
     public static Score of(Account account) {
+        if (account.shift().count(Shift.Kind.SOLUTION) > 0) {
+            return new Score(List.of(new Cost(FULL, "labctl played the solution")));
+        }
+        return account.state() == Account.State.GIVEN_UP
+                ? new Score(List.of(new Cost(FULL, "not repaired")))
+                : earned(account);
+    }
+
+    private static Score earned(Account account) {
         var shift = account.shift();
         var par = shift.incident().par();
         int late = (int) account.secondsWithoutService(par.millis());
@@ -29,16 +38,8 @@ public record Score(List<Cost> costs) {
                         new Cost(lost ? OF_A_LOSS : 0, "acknowledged writes were lost"),
                         new Cost(extra * OF_A_STEP, some(extra, "step") + " above par"),
                         new Cost(hints * OF_A_HINT, some(hints, "hint")),
-                        new Cost(forced * OF_FORCE, some(forced, "command") + " with --force"),
-                        forfeit(account));
+                        new Cost(forced * OF_FORCE, some(forced, "command") + " with --force"));
         return new Score(costs.filter(it -> it.points() > 0).toList());
-    }
-
-    private static Cost forfeit(Account account) {
-        if (account.shift().count(Shift.Kind.SOLUTION) > 0) {
-            return new Cost(FULL, "labctl played the solution");
-        }
-        return new Cost(account.state() == Account.State.GIVEN_UP ? FULL : 0, "not repaired");
     }
 
     private static String some(int count, String thing) {

@@ -32,6 +32,8 @@ public final class Duty {
     private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int MOST_STEPS = 1_000;
+    private static final String GONE =
+            "Service is not back: the incident's lab is gone, and the acknowledged writes with it.";
 
     private final Dossier dossier;
     private final Supplier<Optional<LiveLab>> lab;
@@ -105,7 +107,8 @@ public final class Duty {
             return Optional.empty();
         }
         var sentence = found.sentence(ledger().file());
-        boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > shift.began());
+        long excusedUntil = Plot.of(shift.name()).losesOrders() ? shift.began() : 0;
+        boolean isOwnLoss = found.lost().stream().anyMatch(it -> it.at() > excusedUntil);
         save(shift.with(isOwnLoss ? Shift.Kind.LOSS : Shift.Kind.TOO_EARLY, sentence, Book.now()));
         return Optional.of(sentence);
     }
@@ -139,7 +142,7 @@ public final class Duty {
     private Examination examine(Duration patience) throws InterruptedException {
         var scene = scene();
         if (scene.isEmpty()) {
-            return Examination.failed("Service is not back: the incident's turtles are gone.");
+            return Examination.failed(GONE);
         }
         wakeCanary();
         var time = scene.get().lab().time();
@@ -153,10 +156,9 @@ public final class Duty {
         return found;
     }
 
-    /** In another lab the canary stays asleep, since that may be somebody's own. */
     private void wakeCanary() throws InterruptedException {
         var scene = scene();
-        if (scene.isPresent() && (dossier.isAtHome() || hasShop(scene.get()))) {
+        if (scene.isPresent()) {
             var life = left().compareTo(ENCORE) > 0 ? left() : ENCORE;
             new Perch(dossier.folder()).summon(dossier.path(), scene.get().other().name(), life);
         }
@@ -171,8 +173,11 @@ public final class Duty {
         return LONGEST.minusMillis(Book.now() - shift.began());
     }
 
+    /** Nothing is written to another lab, or repaired there: it may be the user's own. */
     private Optional<Scene> scene() {
-        return lab.get().flatMap(it -> Scene.of(it, dossier.path(), shift.cast()));
+        return lab.get()
+                .flatMap(it -> Scene.of(it, dossier.path(), shift.cast()))
+                .filter(it -> dossier.isAtHome() || hasShop(it));
     }
 
     private Ledger ledger() {

@@ -23,6 +23,11 @@ public interface Plot {
     /** Raises the lab and brings it into trouble. */
     Scene stage(Stage stage) throws InterruptedException;
 
+    /** Whether it loses acknowledged orders itself, which is then not the learner's doing. */
+    default boolean losesOrders() {
+        return false;
+    }
+
     /** Whether the trouble can be seen from outside, as the pager tells it. */
     boolean shows(Scene scene) throws InterruptedException;
 

@@ -84,7 +84,7 @@ public final class Stage {
 
     /** Waits for it, or fails in its name. */
     public void await(String what, Condition condition) throws InterruptedException {
-        var deadline = Deadline.in(LIMIT.dividedBy(4), planned.time());
+        var deadline = Deadline.in(LIMIT.dividedBy(2), planned.time());
         while (!condition.holds()) {
             if (deadline.isOver()) {
                 throw failed(what);

@@ -48,18 +48,25 @@ final class Yesterday implements Plot {
     }
 
     private static boolean hasBeenBusy(Store store) throws InterruptedException {
-        long missing =
-                REVISIONS_OF_TODAY
-                        - store.read(Store.PRICE).map(Store.Reading::revision).orElse(0L);
+        long missing = missingRevisions(store);
         InParallel.forEach(
                 IntStream.range(0, WRITERS).boxed().toList(),
                 writer -> {
                     long left = Math.ceilDiv(missing, WRITERS);
-                    while (left > 0 && store.put("shop/visitors/" + writer, "" + left)) {
+                    while (left > 0 && store.put("shop/visitors/" + writer, Long.toString(left))) {
                         left--;
                     }
                 });
-        return missing <= 0;
+        return missingRevisions(store) <= 0;
+    }
+
+    private static long missingRevisions(Store store) {
+        return REVISIONS_OF_TODAY - store.read(Store.PRICE).map(Store.Reading::revision).orElse(0L);
+    }
+
+    @Override
+    public boolean losesOrders() {
+        return true;
     }
 
     @Override
