@@ -90,7 +90,9 @@ class DutyTest {
         var early = labctl("incident finish");
         assertThat(early.exitCode()).isEqualTo(7);
         assertThat(early.out()).startsWith("Service is not back");
-        var report = labctl("incident finish --give-up").out();
+        var givenUp = labctl("incident finish --give-up");
+        assertThat(givenUp.exitCode()).isEqualTo(7);
+        var report = givenUp.out();
         assertThat(report).contains("older copy", "Not finished", "Points: 0 of 100");
         assertThat(labctl("incident report").out()).isEqualTo(report);
         labctl("down");

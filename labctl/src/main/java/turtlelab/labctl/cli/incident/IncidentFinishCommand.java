@@ -4,6 +4,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.incident.Account;
 import turtlelab.classroom.incident.Report;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
@@ -31,8 +32,11 @@ final class IncidentFinishCommand implements Callable<Integer> {
         var pager = new Pager(options, json);
         var duty = pager.duty();
         if (giveUp) {
-            pager.debrief(duty.giveUp());
-            return ExitCodes.OK;
+            var account = duty.giveUp();
+            pager.debrief(account);
+            return account.state() == Account.State.REPAIRED && account.lost() == 0
+                    ? ExitCodes.OK
+                    : ExitCodes.CHECK_FAILED;
         }
         var unmet = duty.finish();
         if (unmet.isEmpty()) {
