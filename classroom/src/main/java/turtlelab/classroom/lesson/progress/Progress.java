@@ -23,6 +23,7 @@ public record Progress(
         int failedInARow,
         int hints,
         AtStep here) {
+    private static final long NOT_YET = Long.MAX_VALUE;
 
     /**
      * What is forgotten when the next step begins.
@@ -32,13 +33,13 @@ public record Progress(
      */
     public record AtStep(long began, boolean met, int hints, int chosen, boolean warned) {}
 
-    /** At the first step. */
+    /** Before the first step, whose lab is not there yet. */
     public static Progress begin(String lesson, int minutes, int steps, long now) {
-        return new Progress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh(now));
+        return new Progress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh());
     }
 
-    private static AtStep fresh(long now) {
-        return new AtStep(now, false, 0, 0, false);
+    private static AtStep fresh() {
+        return new AtStep(NOT_YET, false, 0, 0, false);
     }
 
     /** Whether this step is met; it stays so, whatever becomes of the cluster. */
@@ -86,12 +87,26 @@ public record Progress(
     }
 
     public Progress warned() {
-        return with(step, hints, new AtStep(here.began(), met(), here.hints(), here.chosen(), true));
+        return with(
+                step, hints, new AtStep(here.began(), met(), here.hints(), here.chosen(), true));
     }
 
-    /** At the step after this one. */
-    public Progress next(long now) {
-        return with(step + 1, hints, fresh(now));
+    /** Whether the step has its lab, and what happens counts. */
+    public boolean hasBegun() {
+        return here.began() != NOT_YET;
+    }
+
+    public boolean isAtTheStepOf(Progress other) {
+        return began == other.began && step == other.step;
+    }
+
+    public Progress begunAt(long now) {
+        return with(step, hints, new AtStep(now, false, here.hints(), here.chosen(), false));
+    }
+
+    /** Before the step after this one. */
+    public Progress next() {
+        return with(step + 1, hints, fresh());
     }
 
     private Progress with(int at, int used, AtStep there) {

@@ -1,0 +1,40 @@
+package turtlelab.classroom.lesson;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.check.Clauses;
+import turtlelab.classroom.lesson.check.Condition;
+
+/**
+ * One thing to do.
+ *
+ * @param recorded what is read in its place where its lab needs an etcd, and there is none
+ * @param start a new lab for this step and those behind it
+ */
+public record Step(
+        String name,
+        String text,
+        Optional<String> recorded,
+        Optional<Start> start,
+        Optional<Question> predict,
+        List<Condition> check,
+        List<String> hints,
+        List<Line> solve) {
+
+    /**
+     * What to guess before the deed.
+     *
+     * @param right the number of the right answer, from 1
+     */
+    public record Question(String ask, List<String> answers, int right, String because) {}
+
+    /** All that it checks or waits for. */
+    public Stream<Clauses> clauses() {
+        var awaited =
+                solve.stream()
+                        .flatMap(
+                                it -> it instanceof Line.Until(var c) ? Stream.of(c) : Stream.of());
+        return Stream.concat(check.stream().map(Condition::clauses), awaited);
+    }
+}

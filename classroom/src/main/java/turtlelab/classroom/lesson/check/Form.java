@@ -1,0 +1,57 @@
+package turtlelab.classroom.lesson.check;
+
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** What may stand behind a word of a check. */
+enum Form {
+    AMOUNT(
+            "none|(at least |at most |not )?[0-9]{1,9}",
+            "a number, `at least N`, `at most N`, `not N` or `none`"),
+    TERM(
+            "same|higher( by [0-9]{1,9})?|(at least |at most |not )?[0-9]{1,9}",
+            "a number, `at least N`, `same`, `higher` or `higher by N`"),
+    LEADER(
+            "(not )?turtle[0-9]+|none|any|same|other",
+            "a node, `not NODE`, `any`, `none`, `same` or `other`"),
+    PLACE("(not )?(turtle[0-9]+|leader)", "a node or `leader`, or `not` and one of these"),
+    NODE("turtle[0-9]+", "a node, such as turtle1"),
+    STANDING(
+            "(not )?(running|stopped|paused|healthy|member|voter|learner|new)",
+            "running, stopped, paused, healthy, member, voter, learner or new, or `not` and one"),
+    OUTCOME("ok|not ok", "`ok` or `not ok`"),
+    TRUTH("true|false", "`true` or `false`"),
+    EQUAL("equal", "`equal`"),
+    TEXT("(?s).+", "a text");
+
+    private static final String NOT = "not ";
+
+    private final String pattern;
+    private final String told;
+
+    Form(String pattern, String told) {
+        this.pattern = pattern;
+        this.told = told;
+    }
+
+    /** What should stand there, unless it does. */
+    Optional<String> against(String value) {
+        return value.matches(pattern) ? Optional.empty() : Optional.of(told);
+    }
+
+    /** Whether the number is such an amount. */
+    static boolean fits(String amount, long number) {
+        long named = amount.equals("none") ? 0 : Long.parseLong(amount.replaceAll("[^0-9]", ""));
+        return switch (amount.replaceAll("[0-9]", "")) {
+            case "at least " -> number >= named;
+            case "at most " -> number <= named;
+            case NOT -> number != named;
+            default -> number == named;
+        };
+    }
+
+    /** The test of the value, or its opposite where that begins with {@code not}. */
+    static boolean orNot(String value, Predicate<String> test) {
+        return value.startsWith(NOT) ? !test.test(value.substring(NOT.length())) : test.test(value);
+    }
+}

@@ -1,0 +1,124 @@
+package turtlelab.classroom.lesson.format;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.joining;
+
+import java.io.ByteArrayOutputStream;
+import java.io.EOFException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.time.LocalDateTime;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+
+/**
+ * Lessons in one file: a ZIP of their folders, with a list of digests as {@code sha256sum} writes
+ * it. It is read in memory and never unpacked, so no name in it becomes a path.
+ */
+public final class Pack {
+    static final String DIGESTS = "SHA256SUMS";
+    static final int MOST_BYTES = 5 << 20;
+    private static final int MOST_ENTRIES = 2000;
+
+    private Pack() {}
+
+    /**
+     * The pack of these lessons; the same lessons give the same bytes.
+     *
+     * @throws BadLesson when one of them has a mistake, or they are too large
+     */
+    public static byte[] of(Shelf shelf) throws IOException {
+        var files = new TreeMap<String, String>();
+        for (var draft : shelf.drafts()) {
+            var _ = draft.read();
+            if (files.containsKey(draft.folder() + "/" + Draft.RULES)) {
+                throw new BadLesson(
+                        "two lessons are called %s: rename one".formatted(draft.folder()));
+            }
+            draft.files().forEach((name, text) -> files.put(draft.folder() + "/" + name, text));
+        }
+        files.put(DIGESTS, files.entrySet().stream().map(it -> sum(it) + "\n").collect(joining()));
+        if (files.values().stream().mapToLong(it -> it.getBytes(UTF_8).length).sum() > MOST_BYTES) {
+            throw new BadLesson("these lessons have more than 5 MB: make several packs");
+        }
+        var bytes = new ByteArrayOutputStream();
+        try (var zip = new ZipOutputStream(bytes, UTF_8)) {
+            for (var file : files.entrySet()) {
+                var entry = new ZipEntry(file.getKey());
+                entry.setTimeLocal(LocalDateTime.of(2000, 1, 1, 0, 0));
+                zip.putNextEntry(entry);
+                zip.write(file.getValue().getBytes(UTF_8));
+            }
+        }
+        return bytes.toByteArray();
+    }
+
+    static Shelf read(Path path) throws IOException {
+        var files = files(path);
+        var digests = files.remove(DIGESTS);
+        if (digests == null) {
+            throw refused(path, "it is no ZIP with a list of digests");
+        }
+        var listed = new HashSet<>(digests.lines().toList());
+        for (var file : files.entrySet()) {
+            if (!listed.remove(sum(file))) {
+                throw refused(path, file.getKey() + " is not what was packed");
+            }
+        }
+        if (!listed.isEmpty()) {
+            throw refused(path, "a file that was packed is missing");
+        }
+        return Shelf.of(path.toString(), files);
+    }
+
+    private static Map<String, String> files(Path path) throws IOException {
+        var files = new TreeMap<String, String>();
+        int left = MOST_BYTES;
+        int entries = 0;
+        try (var zip = new ZipInputStream(Files.newInputStream(path), ISO_8859_1)) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                var bytes = zip.readNBytes(left + 1);
+                left -= bytes.length;
+                entries++;
+                if (left < 0 || entries > MOST_ENTRIES) {
+                    throw refused(path, "it holds more than 5 MB, or thousands of files");
+                }
+                var name = entry.getName();
+                if (name.equals(DIGESTS) || Shelf.isOfALesson(name)) {
+                    files.put(name, new String(bytes, UTF_8));
+                } else if (!name.matches(Draft.FOLDER + "/")) {
+                    throw refused(path, name.replaceAll("[^ -~]", "?") + " is no file of a lesson");
+                }
+            }
+        } catch (ZipException | EOFException | IllegalArgumentException _) {
+            throw refused(path, "it is damaged");
+        }
+        return files;
+    }
+
+    private static BadLesson refused(Path path, String why) {
+        return new BadLesson(
+                "%s is refused, since %s: ask for a new one by `labctl lesson pack`"
+                        .formatted(path, why));
+    }
+
+    private static String sum(Map.Entry<String, String> file) {
+        try {
+            var digest =
+                    MessageDigest.getInstance("SHA-256").digest(file.getValue().getBytes(UTF_8));
+            return HexFormat.of().formatHex(digest) + "  " + file.getKey();
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java has SHA-256", e);
+        }
+    }
+}

@@ -1,0 +1,83 @@
+package turtlelab.classroom.lesson.format;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.check.Names;
+
+/** A lesson's {@code text.md}: under a heading of its name, what there is to read of each step. */
+final class Prose {
+    /** Behind a step's name, the heading of what is read where there is no etcd. */
+    static final String RECORDED = " (recorded)";
+
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}&&[^\n\t\u200d]]");
+
+    private final String file;
+    private final Map<String, StringBuilder> sections = new HashMap<>();
+
+    private Prose(String file) {
+        this.file = file;
+    }
+
+    /** Reads it, and refuses it unless it has a text for each of the steps and for nothing else. */
+    static Prose read(String file, String text, List<String> steps, List<String> learned) {
+        var prose = new Prose(file);
+        var lines = text.lines().toList();
+        var section = Optional.<StringBuilder>empty();
+        for (int i = 0; i < lines.size(); i++) {
+            var line = lines.get(i);
+            var flaw = flaw(line, learned);
+            if (flaw.isPresent()) {
+                throw new BadLesson(file, i + 1, flaw.get());
+            }
+            if (line.startsWith("# ")) {
+                section = Optional.of(prose.begin(line.substring(2).strip(), i + 1, steps));
+            } else if (section.isPresent()) {
+                section.get().append(line).append('\n');
+            } else if (!line.isBlank()) {
+                throw new BadLesson(file, i + 1, "text needs a heading: # " + steps.getFirst());
+            }
+        }
+        for (var step : steps) {
+            if (prose.of(step).isEmpty()) {
+                throw new BadLesson(
+                        file, lines.size(), "a step has no text: write it under '# " + step + "'");
+            }
+        }
+        return prose;
+    }
+
+    private StringBuilder begin(String heading, int line, List<String> steps) {
+        if (!steps.contains(heading.replace(RECORDED, ""))) {
+            throw new BadLesson(file, line, BadLesson.unknown("step", heading, steps));
+        }
+        var section = new StringBuilder();
+        if (sections.put(heading, section) != null) {
+            throw new BadLesson(file, line, "'# %s' stands twice: keep one".formatted(heading));
+        }
+        return section;
+    }
+
+    Optional<String> of(String heading) {
+        return Optional.ofNullable(sections.get(heading))
+                .map(it -> it.toString().strip())
+                .filter(it -> !it.isEmpty());
+    }
+
+    /** What is wrong with a text that a learner will see. */
+    static Optional<String> flaw(String text, List<String> learned) {
+        var hidden = UNPRINTABLE.matcher(text);
+        if (hidden.find()) {
+            return Optional.of(
+                    "the invisible character U+%04X could mislead a terminal: remove it"
+                            .formatted(hidden.group().codePointAt(0)));
+        }
+        var known = Stream.concat(learned.stream(), Names.examples().stream()).toList();
+        return Names.unknown(text, learned).stream()
+                .findFirst()
+                .map(name -> BadLesson.unknown("name for braces", name, known));
+    }
+}

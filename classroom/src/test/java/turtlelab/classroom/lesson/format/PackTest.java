@@ -1,0 +1,101 @@
+package turtlelab.classroom.lesson.format;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipInputStream;
+import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class PackTest {
+    private static final String RULES = "01-small/lesson.yaml";
+
+    @TempDir Path folder;
+
+    @Test
+    void whatIsPackedIsReadAgainInTheOrderOfItsNumbers() throws IOException {
+        var second = new Draft("02-other", "other", Drafts.good().files());
+        var pack = Pack.of(new Shelf(List.of(second, Drafts.good())));
+        var shelf = Shelf.at(Files.write(folder.resolve("a.zip"), pack));
+        assertThat(shelf.names()).containsExactly("small", "other");
+        assertThat(shelf.find("2").orElseThrow().files()).isEqualTo(Drafts.good().files());
+        assertThat(shelf.after("small").map(Draft::name)).contains("other");
+        assertThat(shelf.after("other")).isEmpty();
+    }
+
+    @Test
+    void aLessonWithAMistakeIsNotPacked() {
+        assertThatThrownBy(() -> Pack.of(new Shelf(List.of(Drafts.with("healthy", "well")))))
+                .hasMessageContaining("lesson.yaml:8");
+    }
+
+    @Test
+    void aChangedOrMissingFileIsFound() throws IOException {
+        var files = packed();
+        files.put(RULES, Drafts.RULES + "#");
+        refused(files, RULES + " is not what was packed");
+        files.remove(RULES);
+        refused(files, "a file that was packed is missing");
+    }
+
+    @Test
+    void aPathThatLeavesItsFolderIsRefused() throws IOException {
+        var files = packed();
+        files.put("../lesson.yaml", "");
+        refused(files, "../lesson.yaml is no file of a lesson");
+    }
+
+    @Test
+    void whatGrowsBeyondFiveMegabytesIsRefused() throws IOException {
+        refused(Map.of(RULES, " ".repeat(Pack.MOST_BYTES + 1)), "more than 5 MB");
+    }
+
+    @Test
+    void anotherFileIsNoPack() throws IOException {
+        var file = Files.writeString(folder.resolve("a.zip"), "hello");
+        assertThatThrownBy(() -> Shelf.at(file)).hasMessageContaining("no ZIP with a list");
+    }
+
+    @Test
+    void aLinkInAFolderIsRefused() throws IOException {
+        var lesson = Files.createDirectory(folder.resolve("small"));
+        Files.writeString(lesson.resolve(Draft.RULES), Drafts.RULES);
+        var elsewhere = Files.writeString(folder.resolve("notes"), Drafts.TEXT);
+        Files.createSymbolicLink(lesson.resolve(Draft.TEXT), elsewhere);
+        assertThatThrownBy(() -> Shelf.at(folder)).hasMessageContaining("text.md is a link");
+    }
+
+    private static Map<String, String> packed() throws IOException {
+        var files = new TreeMap<String, String>();
+        var bytes = new ByteArrayInputStream(Pack.of(new Shelf(List.of(Drafts.good()))));
+        try (var zip = new ZipInputStream(bytes, UTF_8)) {
+            for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
+                files.put(entry.getName(), new String(zip.readAllBytes(), UTF_8));
+            }
+        }
+        return files;
+    }
+
+    private void refused(Map<String, String> files, String why) throws IOException {
+        var path = folder.resolve("a.zip");
+        try (var zip = new ZipOutputStream(Files.newOutputStream(path), UTF_8)) {
+            for (var file : files.entrySet()) {
+                zip.putNextEntry(new ZipEntry(file.getKey()));
+                zip.write(file.getValue().getBytes(UTF_8));
+            }
+        }
+        assertThatThrownBy(() -> Shelf.at(path))
+                .isInstanceOf(BadLesson.class)
+                .hasMessageContaining(why);
+    }
+}
