@@ -122,6 +122,11 @@
         <directory>../node/src/main/resources/turtlelab/node/app/flags</directory>
         <targetPath>turtlelab/labctl/setting</targetPath>
       </resource>
+      <!-- For installed packages; a checkout reads the folder itself. -->
+      <resource>
+        <directory>../lessons</directory>
+        <targetPath>turtlelab/labctl/lesson/lessons</targetPath>
+      </resource>
     </resources>
     <plugins>
       <plugin>

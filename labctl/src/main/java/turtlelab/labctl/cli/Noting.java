@@ -8,9 +8,12 @@ import java.util.Optional;
 import java.util.function.ToIntFunction;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.fault.Book;
+import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.commands.CommandLog;
+import turtlelab.labctl.lesson.Witness;
 
 /** Runs a command, and notes it where a lesson or an incident wants to know. */
 final class Noting {
@@ -24,10 +27,35 @@ final class Noting {
             return command.applyAsInt(session);
         }
         long began = Book.now();
-        int exit = command.applyAsInt(session);
+        int exit =
+                Witness.isWanted(folder, words, session.environment())
+                        ? witnessed(session, folder, words, command)
+                        : command.applyAsInt(session);
         CommandLog.note(
                 folder, new CommandLog.Entry(began, Book.now() - began, discreet(words), exit));
         return exit;
+    }
+
+    private static int witnessed(
+            Session session, LabFolder folder, List<String> words, ToIntFunction<Session> command) {
+        var witness = new Witness(folder, discreet(words), session.environment());
+        int exit =
+                command.applyAsInt(
+                        new Session(
+                                witness.begin(session.streams()),
+                                session.terminal(),
+                                witness.environment(),
+                                session.folder(),
+                                session.drivers(),
+                                session.surroundings(),
+                                session.roster()));
+        witness.end(exit, () -> folder.raised().map(it -> live(it, folder, session)));
+        return exit;
+    }
+
+    private static LiveLab live(Lab lab, LabFolder folder, Session session) {
+        var driver = session.drivers().open(lab.driver(), folder.path());
+        return new LiveLab(lab, folder, driver, session.surroundings());
     }
 
     private static Optional<Path> named(List<String> words) {
@@ -49,7 +77,8 @@ final class Noting {
             boolean follows = i > 0 && words.get(i - 1).matches(SECRET);
             boolean ofUser = i > 1 && words.subList(0, i - 1).contains("user");
             var word = words.get(i).replaceFirst("(?s)^(" + SECRET + ")=.*", "$1=…");
-            told.add(follows ? "…" : ofUser ? word.replaceFirst("(?s)^([^-][^:]*):.*", "$1") : word);
+            told.add(
+                    follows ? "…" : ofUser ? word.replaceFirst("(?s)^([^-][^:]*):.*", "$1") : word);
         }
         return told;
     }

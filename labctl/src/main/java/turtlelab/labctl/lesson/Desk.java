@@ -1,15 +1,25 @@
 package turtlelab.labctl.lesson;
 
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.WRITE;
+
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.format.Draft;
 import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.drivers.exec.Tree;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
@@ -17,7 +27,8 @@ import turtlelab.labctl.lab.LabFolder;
  * .lab-3-lessons} for a seat), which outlives {@code down}. Several processes may use it at once.
  */
 public final class Desk {
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final JsonMapper JSON = History.JSON;
+    private static final String PROGRESS = "progress.json";
 
     private final Path path;
 
@@ -28,7 +39,7 @@ public final class Desk {
     /** Where the learner is; empty when no lesson runs. Asks no node. */
     public Optional<Progress> progress() {
         try {
-            var text = read("progress.json");
+            var text = read(PROGRESS);
             return text.isEmpty()
                     ? Optional.empty()
                     : Optional.of(JSON.readValue(text.get(), Progress.class));
@@ -45,6 +56,90 @@ public final class Desk {
     /** Leaves the teacher's message, in place of an earlier one. */
     public void setNotice(String text) {
         write("notice", text);
+    }
+
+    /** The learner has read the notice, and gone on. */
+    public void dropNotice() {
+        Tree.remove(path.resolve("notice"));
+    }
+
+    /** The names of the lessons that were played to their end. */
+    public List<String> finished() {
+        return read("finished").orElse("").lines().toList();
+    }
+
+    /** The folder or pack that the latest lesson came from; empty for those of labctl. */
+    public Optional<Path> origin() {
+        return read("origin").filter(it -> !it.isEmpty()).map(Path::of);
+    }
+
+    /** The files of the latest lesson, as they were when it was started. */
+    Draft draft() {
+        return new Draft(
+                read("folder").orElse(""),
+                path.toString(),
+                Map.of(
+                        Draft.RULES, read(Draft.RULES).orElse(""),
+                        Draft.TEXT, read(Draft.TEXT).orElse("")));
+    }
+
+    /** Puts a lesson in the place of the one that ran. */
+    void begin(Draft draft, Optional<Path> origin, Progress first) {
+        clear();
+        draft.files().forEach(this::write);
+        write("folder", draft.folder());
+        write("origin", origin.map(Path::toString).orElse(""));
+        try {
+            Files.createDirectories(scratch());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        write(PROGRESS, json(first));
+    }
+
+    /** No lesson runs any more; which ones were finished stays. */
+    void clear() {
+        Stream.of(path.resolve(PROGRESS), history().file(), scratch()).forEach(Tree::remove);
+    }
+
+    /** Changes the progress, unless somebody has gone on to another step meanwhile. */
+    Progress change(Progress seen, UnaryOperator<Progress> change) {
+        synchronized (Desk.class) { // a file's lock keeps out other processes only
+            try (var file = FileChannel.open(path.resolve("lock"), CREATE, WRITE);
+                    var _ = file.lock()) {
+                var now = progress().filter(it -> it.isAtTheStepOf(seen));
+                var next = now.map(change);
+                next.filter(it -> !next.equals(now)).ifPresent(this::store);
+                return next.orElse(seen);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private void store(Progress progress) {
+        write(PROGRESS, json(progress));
+        if (progress.isFinished() && !finished().contains(progress.lesson())) {
+            write("finished", read("finished").orElse("") + progress.lesson() + "\n");
+        }
+    }
+
+    private static String json(Progress progress) {
+        return JSON.valueToTree(progress).toString();
+    }
+
+    History history() {
+        return new History(path.resolve("history.jsonl"));
+    }
+
+    /** For files that solutions write. */
+    Path scratch() {
+        return path.resolve("scratch");
+    }
+
+    /** Where what runs in the background lives. */
+    Path services() {
+        return path.resolve("services");
     }
 
     private Optional<String> read(String name) {

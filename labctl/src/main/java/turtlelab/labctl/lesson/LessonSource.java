@@ -1,5 +1,6 @@
 package turtlelab.labctl.lesson;
 
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -7,27 +8,39 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Source;
+import turtlelab.classroom.lesson.format.BadLesson;
+import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Programs;
 
 /** Tells each second where the learner is. */
 public final class LessonSource implements Source {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
     private final Desk desk;
-    private final Supplier<Optional<LiveLab>> lab;
+    private final Tutor tutor;
 
     public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab) {
-        this.desk = new Desk(folder);
-        this.lab = lab;
+        desk = new Desk(folder);
+        tutor = new Tutor(folder, lab, Programs.ofThisMachine(System.getenv()));
     }
 
     @Override
     public void follow(Consumer<Event> listener) throws InterruptedException {
         while (true) {
-            listener.accept(none());
-            lab.get().map(LiveLab::time).orElse(Clock.SYSTEM).pause(PAUSE);
+            look().ifPresent(listener);
+            Clock.SYSTEM.pause(PAUSE);
+        }
+    }
+
+    private Optional<Event> look() throws InterruptedException {
+        try {
+            return Optional.of(
+                    tutor.look().map(it -> it.event(desk.notice())).orElseGet(this::none));
+        } catch (BadLesson | LabFailure | UncheckedIOException _) {
+            return Optional.empty(); // a lesson or a lab is being replaced under our eyes
         }
     }
 

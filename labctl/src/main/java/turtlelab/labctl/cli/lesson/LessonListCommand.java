@@ -1,0 +1,67 @@
+package turtlelab.labctl.cli.lesson;
+
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.format.Draft;
+import turtlelab.join.base.Json;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.render.Table;
+
+/** {@code labctl lesson list}. */
+@Command(
+        name = "list",
+        header = "List the lessons, and which of them you have finished.",
+        footer = {"%nExamples:", "  labctl lesson list", "  labctl lesson list course.zip"})
+final class LessonListCommand extends LessonVerb {
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "PACK",
+            description = "A pack or a folder; else labctl's own lessons.")
+    private @Nullable Path pack;
+
+    @Option(names = "--json", description = "Print JSON.")
+    private boolean json;
+
+    /** A lesson, and how far the learner is with it. */
+    record Row(String name, String title, String goal, int minutes, String after, String state) {}
+
+    @Override
+    int act() {
+        var shelf = shelf(Optional.ofNullable(pack).map(session().folder()::resolve));
+        var rows = shelf.drafts().stream().map(Draft::read).map(this::row).toList();
+        if (json) {
+            board().line(Json.write(rows));
+            return ExitCodes.OK;
+        }
+        var table = new Table("NO", "LESSON", "MIN", "STATE", "TITLE");
+        for (int i = 0; i < rows.size(); i++) {
+            var row = rows.get(i);
+            table.row("" + (i + 1), row.name(), "" + row.minutes(), row.state(), row.title());
+        }
+        table.lines(session().terminal().width()).forEach(board()::line);
+        bench().tell(
+                        "Begin one with `labctl lesson start %sLESSON`."
+                                .formatted(pack == null ? "" : pack + " "));
+        return ExitCodes.OK;
+    }
+
+    private Row row(Lesson lesson) {
+        var state =
+                desk().progress()
+                        .filter(it -> it.lesson().equals(lesson.name()) && !it.isFinished())
+                        .map(it -> "step %d/%d".formatted(it.step(), it.steps()))
+                        .orElse(desk().finished().contains(lesson.name()) ? "finished" : "-");
+        return new Row(
+                lesson.name(),
+                lesson.title(),
+                lesson.goal(),
+                lesson.minutes(),
+                lesson.after().orElse(""),
+                state);
+    }
+}

@@ -1,0 +1,45 @@
+package turtlelab.labctl.cli.lesson;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.util.List;
+import java.util.Objects;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+import turtlelab.classroom.lesson.format.Draft;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.open.Given;
+
+/** {@code labctl lesson new}. */
+@Command(
+        name = "new",
+        header = "Make the folder of a small lesson that works, to write your own from.",
+        footer = {"%nExample:", "  labctl lesson new 01-my-lesson"})
+final class LessonNewCommand extends LessonVerb {
+    @Parameters(paramLabel = "FOLDER", description = "Its name, without a number, is the lesson's.")
+    private String name = "";
+
+    @Override
+    int act() throws IOException {
+        var folder = session().folder().resolve(name).normalize();
+        if (!String.valueOf(folder.getFileName()).matches(Draft.FOLDER)) {
+            throw Given.wrong(name + ": use small letters, digits and dashes, as in 01-my-lesson");
+        }
+        if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
+            throw Given.wrong(name + " is there already: choose another name");
+        }
+        Files.createDirectories(folder);
+        for (var file : List.of(Draft.RULES, Draft.TEXT)) {
+            try (var template = LessonNewCommand.class.getResourceAsStream(file)) {
+                Files.copy(Objects.requireNonNull(template), folder.resolve(file));
+            }
+        }
+        var path = name.contains("/") ? name : "./" + name;
+        board().say(
+                        ("Edit %1$s/lesson.yaml and %1$s/text.md. Then prove it with `labctl lesson"
+                             + " test %1$s`, and try it with `labctl lesson start %1$s`.")
+                                .formatted(path));
+        return ExitCodes.OK;
+    }
+}

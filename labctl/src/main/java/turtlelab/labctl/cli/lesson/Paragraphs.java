@@ -1,0 +1,54 @@
+package turtlelab.labctl.cli.lesson;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** The Markdown of lessons for a terminal: wrapped, but never within a command. */
+record Paragraphs(int width) {
+    private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
+    private static final Pattern ITEM = Pattern.compile("(?s)([*-]|[0-9]+\\.) (.*)");
+    private static final Pattern COMMAND = Pattern.compile("`([^`]*)`");
+
+    /** The lines of a text; an item that is one command stands alone, ready to be copied. */
+    List<String> of(String text) {
+        var lines = new ArrayList<String>();
+        for (var paragraph : text.strip().split("\n\\s*\n", -1)) {
+            if (!lines.isEmpty()) {
+                lines.add("");
+            }
+            for (var block : paragraph.split("\n(?=([*-]|[0-9]+\\.) )", -1)) {
+                lines.addAll(block(block));
+            }
+        }
+        return lines;
+    }
+
+    private List<String> block(String block) {
+        var item = ITEM.matcher(block);
+        if (!item.matches()) {
+            return wrapped("", block);
+        }
+        var command = COMMAND.matcher(item.group(2).strip());
+        return command.matches()
+                ? List.of("    " + command.group(1))
+                : wrapped("  " + item.group(1) + " ", item.group(2));
+    }
+
+    /** The text behind this beginning, with its other lines under it. */
+    List<String> wrapped(String beginning, String text) {
+        var lines = new ArrayList<String>();
+        var line = new StringBuilder(beginning);
+        for (var found : WORD.matcher(text.replace('\n', ' ')).results().toList()) {
+            var word =
+                    found.group().contains("`") ? found.group() : found.group().replace("**", "");
+            if (line.length() > beginning.length() && line.length() + 1 + word.length() > width) {
+                lines.add(line.toString());
+                line = new StringBuilder(" ".repeat(beginning.length()));
+            }
+            line.append(line.length() > beginning.length() ? " " : "").append(word);
+        }
+        lines.add(line.toString());
+        return lines;
+    }
+}

@@ -1,0 +1,150 @@
+package turtlelab.labctl.lesson;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.classroom.lesson.Lesson;
+import turtlelab.classroom.lesson.format.Draft;
+import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.join.base.Deadline;
+import turtlelab.labctl.fault.Book;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.commands.CommandLog;
+
+/** What changes the lab for a learner: a lesson begins, goes on, is solved, and ends. */
+public final class Course {
+    private final Workbench bench;
+    private final Desk desk;
+    private final Tutor tutor;
+
+    public Course(Workbench bench) {
+        this.bench = bench;
+        desk = new Desk(bench.folder());
+        tutor = new Tutor(bench.folder(), bench::raised, bench.programs());
+    }
+
+    public Tutor tutor() {
+        return tutor;
+    }
+
+    /**
+     * Begins a lesson, in the place of the lab that stands.
+     *
+     * @param draft with one text only
+     * @param replace also in the place of a lab that may hold somebody's data
+     */
+    public void start(Draft draft, Optional<Path> origin, boolean replace)
+            throws InterruptedException {
+        var lesson = draft.read();
+        checkNothingIsLost(replace);
+        var first =
+                Progress.begin(lesson.name(), lesson.minutes(), lesson.steps().size(), Book.now());
+        desk.begin(draft, origin, first);
+        new CommandLog(bench.folder(), Witness.READER).switchOn();
+        raise(lesson, first);
+        tutor.begin(lesson, first);
+    }
+
+    /** Begins the lesson that runs again. */
+    public void reset(boolean replace) throws InterruptedException {
+        start(desk.draft(), desk.origin(), replace);
+    }
+
+    /** Goes on to the next step, which there must be. */
+    public void next(Sitting sitting, boolean replace) throws InterruptedException {
+        var lesson = sitting.lesson();
+        boolean raises = lesson.step(sitting.progress().step() + 1).start().isPresent();
+        if (raises) {
+            checkNothingIsLost(replace);
+        }
+        var next = desk.change(sitting.progress(), Progress::next);
+        if (raises) {
+            raise(lesson, next);
+        }
+        tutor.begin(lesson, next);
+    }
+
+    /**
+     * Plays the solution of the step, and waits until that is met. It goes on behind a line that
+     * fails, since the learner may have done that part.
+     *
+     * @return what went otherwise than the solution says
+     */
+    public List<String> solve(Sitting sitting, Consumer<String> shown) throws InterruptedException {
+        var player = new Player(bench, tutor, sitting.lesson(), shown);
+        var troubles = new ArrayList<String>();
+        for (var line : sitting.step().solve()) {
+            player.play(line, sitting.progress()).ifPresent(troubles::add);
+        }
+        var limit = troubles.isEmpty() ? Player.LIMIT : Player.LIMIT.dividedBy(6);
+        var deadline = Deadline.in(limit, bench.time());
+        while (tutor.look().filter(it -> !it.progress().met()).isPresent() && !deadline.isOver()) {
+            bench.time().pause(Player.PAUSE);
+        }
+        return troubles;
+    }
+
+    /** Ends the lesson, and takes down the lab that it has made. */
+    public void stop() throws InterruptedException {
+        if (bench.folder().kept(Tutor.MARK).isPresent()) {
+            down();
+        }
+        new Services(bench.folder()).stop();
+        new CommandLog(bench.folder(), Witness.READER).switchOff();
+        desk.clear();
+    }
+
+    private void raise(Lesson lesson, Progress progress) throws InterruptedException {
+        var start = lesson.startOf(progress.step());
+        down();
+        new Services(bench.folder()).stop();
+        if (tutor.canRaise(start)) {
+            bench.tell("Setting up the lab of this lesson …");
+            new Stage(bench, new Player(bench, tutor, lesson, _ -> {}), progress).set(start);
+        }
+    }
+
+    private void down() {
+        if (bench.folder().kept(Tutor.MARK).isPresent()
+                && new CommandLog(bench.folder(), "incident").isOn()) {
+            var _ = bench.run(List.of("incident", "finish", "--give-up"), ""); // a lesson's own
+        }
+        var ran = bench.run(List.of("down"), "");
+        if (ran.exit() != 0) {
+            throw new LabFailure(
+                    LabFailure.Kind.UNAVAILABLE,
+                    "the lab that stands does not go down: " + ran.said().strip());
+        }
+    }
+
+    private void checkNothingIsLost(boolean replace) {
+        var lab = bench.raised();
+        if (replace || lab.isEmpty() || bench.folder().kept(Tutor.MARK).isPresent()) {
+            return;
+        }
+        if (!isEmpty(lab.get())) {
+            throw new LabFailure(
+                    LabFailure.Kind.REFUSED,
+                    ("a lab that no lesson has made stands here (%s), and may hold your keys: say"
+                                    + " --replace, or run `labctl down`; both remove its data")
+                            .formatted(lab.get().lab().names()));
+        }
+    }
+
+    /** Whether it is quickly raised again, and each of its nodes says that it never had a key. */
+    private static boolean isEmpty(LiveLab lab) {
+        return lab.lab().driver().equals(LabFile.usual().driver())
+                && lab.lab().nodes().stream().allMatch(node -> isEmpty(lab, node));
+    }
+
+    private static boolean isEmpty(LiveLab lab, NodeSpec node) {
+        var client = lab.client(node);
+        return client.status().found().filter(it -> it.revision() <= 1).isPresent()
+                && client.v2("").found().filter(it -> it.findValue("nodes") == null).isPresent();
+    }
+}

@@ -1,0 +1,78 @@
+package turtlelab.labctl.lesson;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+
+/** Passes on all that is printed, and keeps the beginning and the end of it. */
+final class Echo {
+    private static final int HALF = 4096;
+
+    private final ByteArrayOutputStream head = new ByteArrayOutputStream();
+    private final byte[] tail = new byte[HALF];
+    private long behindHead;
+
+    PrintStream of(PrintStream stream) {
+        return new Copying(stream);
+    }
+
+    /** What was printed, without colours. */
+    synchronized String text() {
+        var all = new ByteArrayOutputStream();
+        all.writeBytes(head.toByteArray());
+        for (long i = Math.max(0, behindHead - HALF); i < behindHead; i++) {
+            all.write(tail[(int) (i % HALF)]);
+        }
+        return all.toString(UTF_8).replaceAll("\033\\[[0-9;]*[A-Za-z]", "");
+    }
+
+    private synchronized void keep(byte[] bytes, int from, int length) {
+        for (int i = from; i < from + length; i++) {
+            if (head.size() < HALF) {
+                head.write(bytes[i]);
+            } else {
+                tail[(int) (behindHead++ % HALF)] = bytes[i];
+            }
+        }
+    }
+
+    /** Hands on text as text, since the stream behind it may put labctl's own name in. */
+    private final class Copying extends PrintStream {
+        private final PrintStream stream;
+
+        Copying(PrintStream stream) {
+            super(stream, true, stream.charset());
+            this.stream = stream;
+        }
+
+        @Override
+        public void write(int one) {
+            write(new byte[] {(byte) one}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int from, int length) {
+            keep(bytes, from, length);
+            super.write(bytes, from, length);
+        }
+
+        @Override
+        public void print(String text) {
+            var bytes = String.valueOf(text).getBytes(UTF_8);
+            keep(bytes, 0, bytes.length);
+            stream.print(text);
+        }
+
+        @Override
+        public void print(Object text) {
+            print(String.valueOf(text));
+        }
+
+        @Override
+        public void println(String text) {
+            print(text);
+            println();
+        }
+    }
+}

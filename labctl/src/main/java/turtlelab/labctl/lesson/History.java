@@ -1,0 +1,71 @@
+package turtlelab.labctl.lesson;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.APPEND;
+import static java.nio.file.StandardOpenOption.CREATE;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.MapperFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import turtlelab.classroom.lesson.check.Call;
+import turtlelab.classroom.lesson.check.Moment;
+
+/** The moments of the lesson that runs, a line of JSON each; any process may add one. */
+record History(Path file) {
+    /** Writes the components of records, and not what their other methods say. */
+    static final JsonMapper JSON =
+            JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
+
+    private static final long MOST_BYTES = 4 << 20;
+
+    /** In the order in which they were added. */
+    List<Moment> read() {
+        try {
+            return new String(Files.readAllBytes(file), UTF_8)
+                    .lines()
+                    .flatMap(History::moment)
+                    .toList();
+        } catch (NoSuchFileException _) {
+            return List.of();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Adds one. A full history has room for commands as long again, and for no mere looks. */
+    void add(Moment moment) {
+        long most = moment.call().equals(Call.NONE) ? MOST_BYTES : 2 * MOST_BYTES;
+        if (file.toFile().length() < most) {
+            force(moment);
+        }
+    }
+
+    /** Adds one however full it is. */
+    void force(Moment moment) {
+        try {
+            var line = (JSON.writeValueAsString(moment) + "\n").getBytes(UTF_8);
+            try (var channel = FileChannel.open(file, CREATE, APPEND)) {
+                var _ = channel.write(ByteBuffer.wrap(line)); // in one piece, beside other writers
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Stream<Moment> moment(String line) {
+        try {
+            return Stream.of(JSON.readValue(line, Moment.class));
+        } catch (JsonProcessingException _) {
+            return Stream.empty(); // it is being written
+        }
+    }
+}

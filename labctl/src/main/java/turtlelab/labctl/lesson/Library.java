@@ -1,0 +1,70 @@
+package turtlelab.labctl.lesson;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
+import java.net.URI;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Collections;
+import java.util.HashMap;
+import turtlelab.classroom.lesson.format.Shelf;
+import turtlelab.drivers.exec.LabFailure;
+import turtlelab.labctl.lab.Programs;
+
+/**
+ * The lessons that come with labctl: a checkout's folder {@code lessons}, else those of the jar.
+ */
+public final class Library {
+    /** Jars need not list folders, so a file of it is asked for. */
+    private static final String ANCHOR = "README.md";
+
+    private Library() {}
+
+    /** The lessons of this labctl. */
+    public static Shelf of(Programs programs) {
+        return programs.project()
+                .map(it -> it.resolve("lessons"))
+                .filter(it -> Files.exists(it.resolve(ANCHOR)))
+                .map(Shelf::at)
+                .orElseGet(Library::built);
+    }
+
+    /** Those that the build has put beside this class. */
+    static Shelf built() {
+        var anchor = Library.class.getResource("lessons/" + ANCHOR);
+        if (anchor == null) {
+            throw new LabFailure(
+                    LabFailure.Kind.CONFIGURATION, "this labctl has no lessons: build it anew");
+        }
+        return around(anchor);
+    }
+
+    static Shelf around(URL anchor) {
+        try {
+            return anchor.openConnection() instanceof JarURLConnection jar
+                    ? inJar(jar)
+                    : Shelf.at(Path.of(URI.create(anchor.toString())).resolveSibling(""));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static Shelf inJar(JarURLConnection connection) throws IOException {
+        var folder = connection.getEntryName().replace(ANCHOR, "");
+        var files = new HashMap<String, String>();
+        connection.setUseCaches(false);
+        try (var jar = connection.getJarFile()) {
+            for (var entry : Collections.list(jar.entries())) {
+                if (entry.getName().startsWith(folder)) {
+                    var text = new String(jar.getInputStream(entry).readAllBytes(), UTF_8);
+                    files.put(entry.getName().substring(folder.length()), text);
+                }
+            }
+        }
+        return Shelf.of("lessons", files);
+    }
+}
