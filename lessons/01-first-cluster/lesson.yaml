@@ -1,0 +1,84 @@
+title: Your first cluster
+goal: You can raise a cluster, write at one of its nodes and read at any other.
+minutes: 8
+start:
+  waiting: { turtle1: {}, turtle2: {}, turtle3: {} }
+steps:
+  - name: alone
+    predict:
+      ask: Only turtle1 runs. What does it do with a write?
+      answers: [it stores it, it stores it and tells the others later, it does not take it]
+      right: it does not take it
+      because: >-
+        turtle1 knows that the cluster has three members. A write counts when more than half of
+        them have it, and one of three is not enough. That is why the nodes of a new cluster are
+        started together: a script that waits for the first one to be ready waits for ever.
+    check:
+      - once: { running: 1 }
+        else: Exactly one turtle should run. `labctl start turtle1` starts it, `labctl stop turtle2 turtle3` stops others.
+      - once: { write: not ok, running: 1 }
+        else: Nobody has tried to write at the lone turtle. Do it with `labctl ctl put greeting hello`.
+    hints:
+      - Type the two commands of the step, one after the other. The second one takes five seconds, and its error is what you are meant to see.
+    solve:
+      - labctl start turtle1
+      - fails: labctl ctl --command-timeout 2s put greeting hello
+  - name: together
+    predict:
+      ask: Which turtle will lead?
+      answers: [turtle1 because it was first, turtle3 because it has the highest number, any of them]
+      right: any of them
+      because: >-
+        Each turtle waits for a leader for a random time, and then asks the others for their votes.
+        Whoever asks first usually wins. No setting names a leader.
+    check:
+      - now: { healthy: 3 }
+        else: Not all three are healthy. `labctl start` starts those that do not run.
+      - once: { ran: status, healthy: 3 }
+        else: All three are healthy. See who leads with `labctl status`.
+    hints:
+      - Without a name, `labctl start` starts every turtle.
+    solve:
+      - labctl start
+      - labctl status
+  - name: anywhere
+    predict:
+      ask: You write at turtle1 and read at turtle3 at once. What do you get?
+      answers: [always the new value, the new value after a moment, nothing]
+      right: always the new value
+      because: >-
+        Before turtle3 answers, it asks the leader how far the log has got, and waits until it has
+        come that far itself. So the cluster behaves as if there were one copy of the data.
+    check:
+      - once: { write: ok, key: greeting, at: turtle1 }
+        else: Nobody has written greeting at turtle1. Name it with `--endpoints {turtle1}`.
+      - later: { read: greeting, exit: 0, at: not turtle1 }
+        else: greeting is written. Now read it at another turtle, such as {turtle3}.
+    hints:
+      - "`--endpoints` says which turtle is asked. Without it `labctl ctl` takes any."
+    solve:
+      - labctl ctl --endpoints {turtle1} put greeting hello
+      - labctl ctl --endpoints {turtle3} get greeting
+  - name: overnight
+    predict:
+      ask: All three stop, and start again. Is greeting still there?
+      answers: ["yes", "no"]
+      right: "yes"
+      because: >-
+        A majority had the write on disk before you read OK. A turtle that finds data in its folder
+        goes on as the member it was; its list of first members matters only at its very first start.
+    check:
+      - once: { running: 0 }
+        else: The three have not all been stopped yet.
+      - later: { read: greeting, exit: 0, key: greeting }
+        else: Start them again, and read greeting.
+    hints:
+      - "`labctl stop` keeps the data. `labctl down` would remove them."
+    solve:
+      - labctl config turtle1
+      - labctl stop
+      - labctl start
+      - labctl ctl get greeting
+why: >-
+  A cluster is a few copies of one log, and a rule: only what a majority has stored counts. Outside
+  of lessons, `labctl up` makes and starts such a cluster in one go.

@@ -1,0 +1,70 @@
+title: The same name, an empty disk
+goal: You can bring back a member that has lost its disk, and choose among prepare, add, replace and prune.
+minutes: 10
+after: the-fourth
+start:
+  nodes: 3
+  leader: turtle1
+  keys: { greeting: hello }
+  then: [labctl fault add wipe turtle3]
+steps:
+  - name: stranger
+    predict:
+      ask: turtle3 starts with its old name, address and settings, and an empty disk. What happens?
+      answers: [it copies the data from the others, it is refused, it wipes the others]
+      right: it is refused
+      because: >-
+        Its disk held promises: whom it voted for, and which writes it had stored. Having forgotten
+        them, it could vote twice in one election, or help to elect a leader that lacks your data.
+    check:
+      - once: { ran: start, said: already been bootstrapped }
+        else: turtle3 has not tried to start as it is.
+    hints:
+      - "`labctl start turtle3`"
+    solve:
+      - fails: labctl start turtle3
+  - name: four-ways
+    predict:
+      ask: The cluster may have three members, and lists three. Which strategy is made for turtle3?
+      answers: [prepare, add, replace, prune]
+      right: replace
+      because: >-
+        It removes the newcomer's former self, and nobody else. prune gets there too, but would
+        also remove every other member that seems dead. add removes nobody, so the old entry is in its way.
+        prepare finds no entry that is waiting for a newcomer.
+    check:
+      - once: { ran: join --join-strategy prepare }
+        else: You have not asked what prepare would do.
+      - once: { ran: join --join-strategy add }
+        else: You have not asked what add would do.
+      - once: { ran: join --join-strategy replace, exit: 0 }
+        else: You have not seen a plan of replace yet.
+      - once: { ran: join --join-strategy prune }
+        else: You have not asked what prune would do.
+    hints:
+      - Type the long command four times, and change only its last word. The arrow-up key brings it back.
+    solve:
+      - fails: labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy prepare
+      - fails: labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy add
+      - labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy replace
+      - labctl join --dry-run --explain --dead-after 1s --cluster-size 3 --name turtle3 --seeds {turtle1} --initial-advertise-peer-urls {turtle3.peer} --join-strategy prune
+  - name: new-life
+    predict:
+      ask: Will turtle3 have its old member ID afterwards?
+      answers: ["yes", "no"]
+      right: "no"
+      because: The old member is gone for ever, with all its promises. The new one has only the name in common with it.
+    check:
+      - now: { node: turtle3, is: new }
+        else: turtle3 is still listed under its old ID. Replace it.
+      - now: { voters: 3, healthy: 3 }
+        else: There are not three healthy voters yet.
+    hints:
+      - "`labctl replace turtle3`"
+    solve:
+      - labctl ctl member list
+      - labctl replace turtle3
+      - labctl ctl member list
+why: >-
+  A member is its data folder, not its name or address. Keep that folder on a disk that outlives the
+  container or machine. When it is lost all the same, remove the old member first, and then add a new one.

@@ -1,0 +1,79 @@
+title: Dead, or only out of reach?
+goal: You can tell a dead member from one that you cannot reach, before you remove it.
+minutes: 10
+after: empty-disk
+start:
+  nodes: 5
+  relay: all
+  leader: turtle1
+  keys: { greeting: hello }
+  waiting:
+    turtle6: { join-strategy: prune, seeds: "{turtle1}", cluster-size: 5, dead-after: 3s }
+  then:
+    - fails: labctl start turtle6      # links are cut only at a node that has run once
+    - labctl fault add partition turtle4,turtle5 / turtle6 --clients --force
+steps:
+  - name: newcomer
+    predict:
+      ask: turtle6 hears nothing from turtle4 and turtle5. What does it do?
+      answers: [it removes both and joins, it removes one and joins, it removes nobody and gives up]
+      right: it removes nobody and gives up
+      because: >-
+        It asks the other members, and they are connected to both. A tool that trusts its own eyes
+        would throw out healthy members because of one bad firewall rule.
+    check:
+      - once: { ran: start, exit: not 0, said: full, fault: partition }
+        else: turtle6 has not tried to join behind its firewall. Start it.
+      - never: { members: at most 4, leader: any }
+        else: A healthy member was removed. `labctl lesson reset` brings it back.
+    hints:
+      - "`labctl start turtle6` takes some seconds, and then prints the end of turtle6's log."
+    solve:
+      - fails: labctl start turtle6
+  - name: second-opinion
+    predict:
+      ask: A key is written while the two seem dead. When do they get it?
+      answers: [at once, when the firewall is gone]
+      right: at once
+      because: >-
+        They never lost their leader. Only you and turtle6 were locked out, and from there a locked
+        door looks just like an empty house.
+    check:
+      - once: { ran: status, fault: partition }
+        else: See what `labctl status` makes of the two while the firewall is there.
+      - once: { write: ok, fault: partition }
+        else: Write a key at turtle1 while the firewall is there.
+      - now: { fault: none, members: 5, healthy: 5 }
+        else: The firewall is still there. `labctl fault heal --all` takes it away.
+    hints:
+      - The log of a turtle says so when it loses its leader. Look into `labctl logs turtle4`.
+    solve:
+      - fails: labctl status
+      - labctl ctl --endpoints {turtle1} put note firewall
+      - labctl logs turtle4 --tail 5
+      - labctl fault heal --all
+  - name: really-dead
+    predict:
+      ask: turtle5 is really dead. In which order does turtle6 go about it?
+      answers: [it adds itself and then removes turtle5, it removes turtle5 and then adds itself]
+      right: it removes turtle5 and then adds itself
+      because: >-
+        Six voters would need four, with four alive and nothing to spare. Four voters need three.
+        Removing the dead one first makes the cluster safer at once.
+    check:
+      - now: { node: turtle5, is: stopped }
+        else: turtle5 still runs. Kill it.
+      - now: { node: turtle6, is: voter }
+        else: turtle6 has no vote yet. Start it, and give it some seconds.
+      - now: { members: 5, healthy: 5 }
+        else: There are not five healthy members yet.
+    hints:
+      - "`labctl kill turtle5`, then `labctl start turtle6`. If it gives up, turtle5 was not silent for long enough: start it again."
+    solve:
+      - labctl kill turtle5
+      - labctl start turtle6
+      - until: { node: turtle6, is: voter }
+      - labctl logs turtle6 --tail 25
+why: >-
+  Silence does not tell a dead machine from a broken link. Since a removal is for ever, get a second
+  opinion from the other members, wait long enough, and count the quorum before each step.

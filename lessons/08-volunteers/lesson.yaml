@@ -1,0 +1,79 @@
+title: A cluster that keeps its own size
+goal: You can let a cluster choose, replace and dismiss its members by itself.
+minutes: 12
+after: prune
+start:
+  relay: none
+  waiting:
+    turtle1: { hostname: turtle1, client-urls: "{turtle1}", server-urls: "{turtle1.peer}", auto-lease: 5s, auto-settle: 2s, auto: true, ideal-cluster-size: 3 }
+    turtle2: { hostname: turtle2, client-urls: "{turtle2}", server-urls: "{turtle2.peer}", auto-lease: 5s, auto-settle: 2s, seeds: "{turtle1}" }
+    turtle3: { hostname: turtle3, client-urls: "{turtle3}", server-urls: "{turtle3.peer}", auto-lease: 5s, auto-settle: 2s, seeds: "{turtle1}" }
+    turtle4: { hostname: turtle4, client-urls: "{turtle4}", server-urls: "{turtle4.peer}", auto-lease: 5s, auto-settle: 2s, seeds: "{turtle1}" }
+    turtle5: { hostname: turtle5, client-urls: "{turtle5}", server-urls: "{turtle5.peer}", auto-lease: 5s, auto-settle: 2s, seeds: "{turtle1}" }
+  then:
+    - labctl start turtle1
+    - labctl ctl --endpoints {turtle1} put greeting hello
+    - labctl start turtle2 turtle3
+    - until: { voters: 3 }
+    - fails: labctl start turtle4 turtle5 --timeout 1
+steps:
+  - name: successor
+    predict:
+      ask: A member dies. Who decides which of the two volunteers takes its place?
+      answers: [the volunteer that notices first, the leader, you]
+      right: the leader
+      because: >-
+        The leader nominates one by writing a key. That goes through the log like any write, so all
+        agree on it, and two hosts never take the same place.
+    check:
+      - once: { node: turtle3, is: stopped }
+        else: turtle3 still runs. Kill it.
+      - now: { node: turtle3, is: not member, voters: 3, healthy: 3 }
+        else: Nobody has taken the place of turtle3 yet. Give it ten seconds, and watch `labctl auto status`.
+      - once: { ran: auto history }
+        else: The cluster has mended itself. Read how, with `labctl auto history`.
+    hints:
+      - A host counts as gone after five seconds of silence. `labctl auto explain` says what the leader waits for.
+    solve:
+      - labctl kill turtle3
+      - until: { node: turtle3, is: not member, voters: 3, healthy: 3 }
+      - labctl auto history
+  - name: five
+    predict:
+      ask: You ask for five members, and four hosts are alive. What does the leader do?
+      answers: [it refuses, it takes four and waits for a fifth, it stays at three until there are five]
+      right: it takes four and waits for a fifth
+      because: The size is a wish. The leader compares it with members and volunteers again and again, and takes one safe step at a time.
+    check:
+      - once: { ran: auto size 5, exit: 0 }
+        else: Ask for five members with `labctl auto size 5`.
+      - now: { voters: 5, healthy: 5 }
+        else: There are not five healthy voters. Is turtle3 running again? `labctl auto explain` says what the leader waits for.
+    hints:
+      - "`labctl start turtle3` brings the fifth host back. It volunteers like any newcomer."
+    solve:
+      - labctl auto size 5
+      - until: { voters: 4 }
+      - labctl auto explain
+      - labctl start turtle3
+  - name: three
+    predict:
+      ask: The cluster shrinks to three. What becomes of the two hosts that it lets go?
+      answers: [they end, they go on as clients and volunteers]
+      right: they go on as clients and volunteers
+      because: They stop their server and wait for the next nomination. That is how a hundred hosts share a cluster of five.
+    check:
+      - now: { members: 3, healthy: 3 }
+        else: The cluster is not back at three members. They leave one at a time, some seconds apart.
+      - once: { read: greeting, answer: hello, members: 3 }
+        else: Read greeting, to see that it has outlived all these changes.
+    hints:
+      - "`labctl auto size 3`, then `labctl auto status` until it says 3 of 3."
+    solve:
+      - labctl auto size 3
+      - until: { members: 3, healthy: 3 }
+      - labctl ctl get greeting
+why: >-
+  Hosts offer, and the leader decides, by entries of the very log that they keep. Choose the size with
+  care: at a size of 1 the only member has all the data, and when it dies nobody is left to nominate
+  a successor.
