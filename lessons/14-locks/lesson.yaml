@@ -19,7 +19,7 @@ steps:
       - After `lease grant`, `labctl lesson` shows the commands with the ID of your lease filled in.
       - A transaction has three parts, each ended by an empty line. They are the condition, what to do if it holds, and what to do if not.
     solve:
-      - labctl ctl lease grant 8
+      - labctl ctl lease grant 12
       - run: labctl ctl txn
         input: "create(\"lock\") = \"0\"\n\nput lock ada --lease={lease}\n\n\n"
       - labctl ctl get lock -w fields

@@ -1,0 +1,190 @@
+package turtlelab.labctl.cli.lesson;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.commands.CommandLog;
+import turtlelab.labctl.lesson.Desk;
+import turtlelab.labctl.lesson.Tutor;
+import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.RecordingDriver;
+import turtlelab.labctl.stage.TestLabs;
+
+class LessonCommandTest {
+    private static final String RULES =
+            """
+            title: Small
+            goal: You can.
+            minutes: 5
+            start: { engine: etcd, nodes: 3, relay: none }
+            steps:
+              - name: kill
+                predict: { ask: Well, answers: [never, soon], right: soon, because: Just so. }
+                check:
+                  - { once: { ran: kill turtle3, running: 2 }, else: Kill it. }
+                  - { now: { node: turtle3, is: stopped }, else: It runs. }
+                hints: [First., Second.]
+                solve: [labctl kill turtle3]
+              - name: back
+                check: [{ now: { running: 3 }, else: Start it. }]
+                solve: [labctl start turtle3]
+            why: That is why.
+            """;
+
+    @TempDir Path folder;
+    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+
+    @BeforeEach
+    void write() throws IOException {
+        TestLabs.writeFile(folder, 143, 3);
+        write("course/01-small", RULES);
+    }
+
+    private void write(String name, String rules) throws IOException {
+        var lesson = Files.createDirectories(folder.resolve(name));
+        Files.writeString(lesson.resolve("lesson.yaml"), rules);
+        Files.writeString(
+                lesson.resolve("text.md"), "# kill\nKill {turtle3}.\n# back\nBring it.\n");
+    }
+
+    private Called labctl(String line) {
+        return Called.labctl(folder, driver, line.split(" ", -1));
+    }
+
+    private String done(String line) {
+        var called = labctl(line);
+        assertThat(called.exitCode()).as(called.out() + called.err()).isZero();
+        return called.out();
+    }
+
+    private Desk desk() {
+        return new Desk(new LabFolder(folder.resolve(".lab")));
+    }
+
+    @Test
+    void aLearnerIsLedFromStepToStepAndOnToTheNextLesson() throws IOException {
+        write("course/02-other", RULES.replace("Small", "Other"));
+        assertThat(done("lesson start course"))
+                .contains("Goal: You can.", "Kill http://127.2.143.4:2379.", "2) soon")
+                .doesNotContain("Just so");
+        done("lesson predict 1");
+        var red = labctl("lesson check");
+        assertThat(red.exitCode()).isEqualTo(ExitCodes.CHECK_FAILED);
+        assertThat(red.out()).contains("small, step 1 of 2", "Kill it.").doesNotContain("It runs.");
+        assertThat(labctl("lesson check --all").out()).contains("It runs.");
+        assertThat(done("lesson hint")).contains("First.").doesNotContain("Second.");
+        assertThat(desk().progress().orElseThrow())
+                .extracting(Progress::attempts, Progress::failedInARow, Progress::hints)
+                .containsExactly(2, 2, 1);
+
+        done("kill turtle3");
+        assertThat(done("lesson check")).contains("soon (you expected: never). Just so.");
+        assertThat(done("lesson next")).contains("Bring it.");
+        assertThat(done("lesson solve")).contains("$ labctl start turtle3", "That is why.");
+        assertThat(done("lesson next")).startsWith("Other");
+        assertThat(done("lesson list course")).containsPattern("small +5 +finished");
+    }
+
+    @Test
+    void nextSaysWhatIsMissingAndGoesOnWhenAskedAgain() {
+        done("lesson start course");
+        assertThat(labctl("lesson next").exitCode()).isEqualTo(ExitCodes.CHECK_FAILED);
+        assertThat(done("lesson next")).contains("step 2 of 2");
+    }
+
+    @Test
+    void progressOutlivesDownAndResetBringsTheLabBack() {
+        done("lesson start course");
+        done("kill turtle3");
+        done("down");
+        assertThat(folder.resolve(".lab")).doesNotExist();
+        assertThat(labctl("lesson check").out()).contains("is gone", "labctl lesson reset");
+        done("lesson reset");
+        assertThat(labctl("lesson check").out()).contains("Kill it.");
+        done("lesson stop");
+        assertThat(folder.resolve(".lab")).doesNotExist();
+        assertThat(folder.resolve(".lab-commands")).doesNotExist();
+    }
+
+    @Test
+    void aLabThatNoLessonHasMadeIsLeftAlone() {
+        done("lesson start course");
+        done("down");
+        done("up");
+        driver.acts.clear();
+        assertThat(labctl("lesson reset").exitCode()).isEqualTo(ExitCodes.REFUSED);
+        assertThat(labctl("lesson start course").err()).contains("--replace");
+        assertThat(driver.acts).isEmpty();
+        done("lesson start course --replace");
+    }
+
+    @Test
+    void aMistakeIsToldBeforeAnythingIsMade() throws IOException {
+        write("course/01-small", RULES.replace("running: 2", "runing: 2"));
+        var refused = labctl("lesson start course");
+        assertThat(refused.exitCode()).isEqualTo(ExitCodes.USAGE);
+        assertThat(refused.err()).contains("01-small/lesson.yaml:9:", "'running'").hasLineCount(1);
+        assertThat(folder.resolve(".lab-lessons")).doesNotExist();
+        assertThat(labctl("lesson start quorom").err()).contains("did you mean 'quorum'?");
+    }
+
+    @Test
+    void theTeachersNoticeIsShownAsTextUntilTheLearnerGoesOn() {
+        desk().setNotice("Lunch\033[2J");
+        assertThat(done("lesson")).startsWith("Your teacher says: Lunch [2J");
+        done("lesson start course");
+        assertThat(done("lesson")).doesNotContain("Lunch");
+    }
+
+    @Test
+    void aStepThatNeedsAnEtcdIsReadWhereThereIsNone() throws Exception {
+        done("lesson start course");
+        var lab = new LabFolder(folder.resolve(".lab"));
+        var tutor = new Tutor(lab, Optional::empty, new Programs(Optional.empty(), List.of()));
+        var sitting = tutor.look().orElseThrow();
+        assertThat(sitting.isRecorded()).isTrue();
+        assertThat(sitting.event(Optional.empty()).unmet()).isEmpty();
+    }
+
+    @Test
+    void whatNewMakesCanBePackedAndListed() {
+        done("lesson new 01-mine");
+        assertThat(labctl("lesson new 01-mine").err()).contains("is there already");
+        done("lesson pack mine.zip 01-mine");
+        assertThat(done("lesson list mine.zip --json")).contains("\"mine\"");
+    }
+
+    @Test
+    void commandsAreNotedOnlyForWhoAsksAndWithoutPasswords() {
+        var log = new CommandLog(new LabFolder(folder.resolve(".lab")), "test");
+        done("down");
+        assertThat(folder.resolve(".lab-commands")).doesNotExist();
+        log.switchOn();
+        int exit = labctl("status --user root:secret").exitCode();
+        assertThat(log.entries())
+                .singleElement()
+                .extracting(CommandLog.Entry::words, CommandLog.Entry::exit)
+                .containsExactly(List.of("status", "--user", "…"), exit);
+    }
+
+    @Test
+    void aCommandIsNeverWrappedAndStandsAloneAsAnItem() {
+        assertThat(
+                        new Paragraphs(20)
+                                .of("Type **this** now: `labctl kill turtle1`.\n\n* `a b`\n* c"))
+                .containsExactly(
+                        "Type this now:", "`labctl kill turtle1`.", "", "    a b", "  * c");
+    }
+}
