@@ -10,7 +10,7 @@ import java.util.Map;
  */
 public record Sight(Standing standing, Timing timing, Tail log, Map<String, String> names) {
 
-    /** Begins the question, which goes on with index and term of the last entry that is known. */
+    /** Asks for all but the entries. */
     public static final String QUESTION = "look";
 
     /** At most so many entries are shown. */

@@ -110,16 +110,19 @@ final class CtlCommand {
                         .filter(it -> it.lab().tls())
                         .map(it -> it.authority().files(Bearer.ROOT));
         var pace = new Lodge(folder(session)).pace();
-        var patient = pace == Pace.FULL || meant.get().isEmpty() ? setting : slowed(setting, pace);
+        var slowedLab = pace == Pace.FULL ? Optional.<LiveLab>empty() : meant.get();
+        var patient = slowedLab.map(it -> slowed(setting, pace, it)).orElse(setting);
         return patient.with(files.orElse(TlsFiles.NONE))
                 .guardedBy(new LiveGuard(() -> meant.get().map(LiveLab::pass).orElse(Pass.NONE)));
     }
 
-    private static Setting slowed(Setting setting, Pace pace) {
+    private static Setting slowed(Setting setting, Pace pace, LiveLab lab) {
         if (pace != Pace.HAND) {
             return setting.waiting(pace.stretch(PATIENCE));
         }
-        setting.streams().err().println(STANDS);
+        if (!lab.lab().tls()) { // where no message is held
+            setting.streams().err().println(STANDS);
+        }
         return setting.waiting(PATIENCE_BY_HAND);
     }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import turtlelab.join.motion.Sight;
 
 /** What has changed between two looks at the nodes, as clauses. */
@@ -12,7 +13,10 @@ final class Changes {
     private Changes() {}
 
     static List<String> ofRoles(Map<String, Sight> before, Map<String, Sight> after) {
-        return of(before, after, Changes::role);
+        return Stream.concat(
+                        of(before, after, Changes::role).stream(),
+                        of(before, after, Changes::vote).stream())
+                .toList();
     }
 
     static List<String> ofLogs(Map<String, Sight> before, Map<String, Sight> after) {
@@ -25,8 +29,9 @@ final class Changes {
         after.forEach(
                 (name, now) -> {
                     var then = before.get(name);
-                    if (then != null && !words.apply(then).equals(words.apply(now))) {
-                        changes.add(name + " " + words.apply(now));
+                    var clause = words.apply(now);
+                    if (then != null && !clause.isEmpty() && !clause.equals(words.apply(then))) {
+                        changes.add(name + " " + clause);
                     }
                 });
         return changes;
@@ -34,25 +39,28 @@ final class Changes {
 
     private static String role(Sight sight) {
         var standing = sight.standing();
-        var role =
-                switch (standing.office()) {
-                    case LEADER -> "leads";
-                    case CANDIDATE -> "is a candidate";
-                    case ASKING -> "asks whether it could win";
-                    case FOLLOWER, LEARNER -> following(sight);
-                };
-        return role + " in term " + standing.term();
+        long term = standing.term();
+        return switch (standing.office()) {
+            case LEADER -> "leads in term " + term;
+            case CANDIDATE -> "is a candidate in term " + term;
+            case ASKING -> "asks whether it could win term " + (term + 1);
+            case FOLLOWER, LEARNER ->
+                    standing.leader().isEmpty()
+                            ? "knows no leader in term " + term
+                            : "follows " + name(standing.leader(), sight) + " in term " + term;
+        };
     }
 
-    private static String following(Sight sight) {
+    /** Empty unless it is for another: that a candidate votes for itself is no news. */
+    private static String vote(Sight sight) {
         var standing = sight.standing();
-        if (!standing.leader().isEmpty()) {
-            return "follows " + sight.names().getOrDefault(standing.leader(), standing.leader());
-        }
-        return standing.vote().isEmpty()
-                ? "knows no leader"
-                : "knows no leader, and has voted for "
-                        + sight.names().getOrDefault(standing.vote(), standing.vote());
+        return standing.vote().isEmpty() || standing.vote().equals(standing.self())
+                ? ""
+                : "votes for " + name(standing.vote(), sight) + " in term " + standing.term();
+    }
+
+    private static String name(String id, Sight sight) {
+        return sight.names().getOrDefault(id, id);
     }
 
     private static String log(Sight sight) {

@@ -14,7 +14,6 @@ import turtlelab.labctl.lab.LiveLab;
 final class LensLine implements Closeable {
 
     private final Conversation node;
-    private boolean asked;
 
     LensLine(LiveLab lab, NodeSpec spec) throws IOException {
         node = new LabSocket(lab.driver().place(spec).data()).call();
@@ -25,18 +24,14 @@ final class LensLine implements Closeable {
         return lab.lab().engine() == Engine.TURTLED && lab.keepsFilesHere(node);
     }
 
-    /**
-     * What the node shows, with the entries behind this one. After a {@link SocketTimeoutException}
-     * the question stays open, and the next look gets its answer.
-     */
-    Sight look(long index, long term, Duration patience) throws IOException {
-        if (!asked) {
-            node.say(Sight.question(index, term));
-            asked = true;
-        }
-        var sight = node.hear(Sight.class, patience);
-        asked = false;
-        return sight;
+    /** Asks a question of {@link Sight}. */
+    void ask(String question) throws IOException {
+        node.say(question);
+    }
+
+    /** The answer; after a {@link SocketTimeoutException} it may still come. */
+    Sight answer(Duration patience) throws IOException {
+        return node.hear(Sight.class, patience);
     }
 
     @Override

@@ -11,13 +11,13 @@ import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Source;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.join.motion.Pace;
+import turtlelab.join.motion.Sight;
 import turtlelab.labctl.lab.LiveLab;
 
 /** Follows the lens of each node that the lab has now, on a thread for each. */
 final class LensSource implements Source {
 
     private static final Duration ROUND = Duration.ofMillis(250);
-    private static final Duration LOOK = Duration.ofMillis(50);
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Supplier<LiveLab> lab;
@@ -52,16 +52,22 @@ final class LensSource implements Source {
     private static void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
         try (var lens = new LensLine(lab, node)) {
             while (true) {
-                try {
-                    var sight = lens.look(teller.lastIndex(), teller.lastTerm(), PATIENCE);
-                    teller.tell(sight, lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
-                } catch (SocketTimeoutException _) { // it is paused, and says nothing meanwhile
-                    continue;
-                }
-                lab.time().pause(LOOK);
+                lens.ask(teller.question(lab.time().nanos()));
+                teller.tell(await(lens), lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                lab.time().pause(teller.pause());
             }
         } catch (IOException | InterruptedException _) {
             return;
+        }
+    }
+
+    private static Sight await(LensLine lens) throws IOException {
+        while (true) {
+            try {
+                return lens.answer(PATIENCE);
+            } catch (SocketTimeoutException _) { // it is paused; a new call would only queue up
+                continue;
+            }
         }
     }
 }

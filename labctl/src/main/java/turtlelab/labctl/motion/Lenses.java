@@ -3,9 +3,10 @@ package turtlelab.labctl.motion;
 import java.io.Closeable;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
@@ -20,6 +21,7 @@ final class Lenses implements Closeable {
 
     private final LiveLab lab;
     private final Map<String, LensLine> lines = new LinkedHashMap<>();
+    private final Set<String> silent = new HashSet<>();
 
     private Lenses(LiveLab lab) {
         this.lab = lab;
@@ -44,19 +46,20 @@ final class Lenses implements Closeable {
         }
     }
 
-    /** By the names of those that answer. */
+    /** By the names of those that answer; who does not is not asked again. */
     Map<String, Sight> look() {
         var sights = new LinkedHashMap<String, Sight>();
-        lines.forEach((name, line) -> look(line).ifPresent(sight -> sights.put(name, sight)));
-        return sights;
-    }
-
-    private static Optional<Sight> look(LensLine line) {
-        try {
-            return Optional.of(line.look(0, 0, PATIENCE));
-        } catch (IOException _) {
-            return Optional.empty();
+        for (var line : lines.entrySet()) {
+            if (!silent.contains(line.getKey())) {
+                try {
+                    line.getValue().ask(Sight.QUESTION);
+                    sights.put(line.getKey(), line.getValue().answer(PATIENCE));
+                } catch (IOException _) {
+                    silent.add(line.getKey());
+                }
+            }
         }
+        return sights;
     }
 
     /**
@@ -75,7 +78,7 @@ final class Lenses implements Closeable {
             if (lab.process(node).isPresent() && lab.lodge().relayed(node) == Relayed.NONE) {
                 throw refusal("%s is not behind the relay", name, "`labctl restart " + name + "`");
             }
-            if (sight == null && lines.containsKey(name)) {
+            if (silent.contains(name)) {
                 throw refusal("%s does not answer", name, "`labctl restart " + name + "`");
             }
             if (sight != null) {

@@ -14,6 +14,8 @@ import turtlelab.join.motion.Sight;
 /** Makes events of the sights of one node's daemon, no more often than a picture needs them. */
 final class SightTeller {
 
+    private static final int RACE = 16;
+
     private final String node;
     private final Map<String, String> names;
     private final Consumer<Event> listener;
@@ -21,10 +23,15 @@ final class SightTeller {
     private final Rhythm patience = new Rhythm(250);
     private final Rhythm slowPatience = new Rhythm(100);
     private final Rhythm logs = new Rhythm(100);
+    private final Rhythm racingLogs = new Rhythm(200);
     private final Rhythm wholeLogs = new Rhythm(1000);
     private final NavigableMap<Long, Event.Entry> tail = new TreeMap<>();
     private Event.@Nullable Role role;
     private List<Long> marks = List.of();
+    private boolean wantsLog;
+
+    /** The log grows too quickly for the eye; so the node is busy, and is asked half as often. */
+    private boolean races;
 
     /** Something that is due again and again. */
     private static final class Rhythm {
@@ -55,18 +62,26 @@ final class SightTeller {
         this.listener = listener;
     }
 
-    /** Of the last entry that was told. */
-    long lastIndex() {
-        return tail.isEmpty() ? 0 : tail.lastKey();
+    /** What to ask now: for entries only as often as they are told, since they are the work. */
+    String question(long now) {
+        wantsLog = (races ? racingLogs : logs).strikes(now);
+        long term = tail.isEmpty() ? 0 : tail.lastEntry().getValue().term();
+        return wantsLog ? Sight.question(lastIndex(), term) : Sight.QUESTION;
     }
 
-    long lastTerm() {
-        return tail.isEmpty() ? 0 : tail.lastEntry().getValue().term();
+    /** Until the next question. */
+    Duration pause() {
+        return Duration.ofMillis(races ? 100 : 50);
+    }
+
+    private long lastIndex() {
+        return tail.isEmpty() ? 0 : tail.lastKey();
     }
 
     /**
      * Tells what is new, and now and then all of it, for a picture that has lost sight of the node.
      *
+     * @param sight the answer to the last {@link #question}
      * @param now in nanoseconds
      */
     void tell(Sight sight, long now, boolean slowed) {
@@ -82,7 +97,7 @@ final class SightTeller {
             listener.accept(
                     new Event.Patience(node, millis(timing.left()), millis(timing.length())));
         }
-        if (logs.strikes(now)) {
+        if (wantsLog) {
             tellLog(sight.log(), wholeLogs.strikes(now));
         }
     }
@@ -108,6 +123,7 @@ final class SightTeller {
                 log.entries().stream()
                         .map(it -> new Event.Entry(it.index(), it.term(), it.kind(), it.key()))
                         .toList();
+        races = !tail.isEmpty() && fresh.size() >= RACE;
         keep(fresh, log.last());
         var now = List.of(log.last(), log.commit(), log.applied());
         if (whole || !fresh.isEmpty() || !now.equals(marks)) {

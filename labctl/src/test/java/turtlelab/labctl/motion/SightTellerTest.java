@@ -16,6 +16,7 @@ import turtlelab.join.motion.Sight;
 
 class SightTellerTest {
     private final List<Event> told = new ArrayList<>();
+    private final List<String> asked = new ArrayList<>();
     private final SightTeller teller =
             new SightTeller("turtle1", new HashMap<>(Map.of("b", "turtle2")), told::add);
 
@@ -31,6 +32,7 @@ class SightTellerTest {
                         new Sight.Timing(5_000_000, 9_000_000, 1, true, 0),
                         new Sight.Tail(last, 1, 1, lines),
                         Map.of());
+        asked.add(teller.question(Duration.ofMillis(millis).toNanos()));
         teller.tell(sight, Duration.ofMillis(millis).toNanos(), false);
     }
 
@@ -67,14 +69,24 @@ class SightTellerTest {
     @Test
     void onlyNewEntriesAreToldAndEachSecondTheLastSixtyFour() {
         see(0, Sight.Office.FOLLOWER, 1, 1, 60);
-        see(50, Sight.Office.FOLLOWER, 1, 61, 65);
-        assertThat(teller.lastIndex()).as("what was not told is asked for again").isEqualTo(60);
+        see(50, Sight.Office.FOLLOWER, 1, 66, 65);
         see(100, Sight.Office.FOLLOWER, 1, 61, 70);
         see(200, Sight.Office.FOLLOWER, 1, 71, 70);
         see(1000, Sight.Office.FOLLOWER, 1, 71, 70);
+        assertThat(asked).startsWith("look 0 0", "look", "look 60 1", "look 70 1");
         assertThat(told(Event.Log.class))
                 .extracting(it -> it.entries().size())
                 .containsExactly(60, 10, 64);
+    }
+
+    @Test
+    void aBusyNodeIsAskedHalfAsOftenUntilItIsCalm() {
+        see(0, Sight.Office.LEADER, 1, 1, 64);
+        var calm = teller.pause();
+        see(100, Sight.Office.LEADER, 1, 501, 564);
+        assertThat(teller.pause()).isEqualTo(calm.multipliedBy(2));
+        see(300, Sight.Office.LEADER, 1, 565, 565);
+        assertThat(teller.pause()).isEqualTo(calm);
     }
 
     @Test

@@ -36,17 +36,20 @@ public record Lens(RaftConsensus engine, Replica replica) {
      * @param followsLab whether the node goes by the lab's clock
      */
     public String answer(String question, boolean followsLab) throws IOException {
+        if (question.equals(Sight.QUESTION)) {
+            return Conversation.line(sight(look(0), LogPosition.ORIGIN, followsLab));
+        }
         var words = QUESTION.matcher(question);
         if (!words.matches()) {
             return Reception.NOT_UNDERSTOOD;
         }
         var known = new LogPosition(Long.parseLong(words.group(1)), Long.parseLong(words.group(2)));
-        return Conversation.line(sight(look(), known, followsLab));
+        return Conversation.line(sight(look(Sight.ENTRIES), known, followsLab));
     }
 
-    private RaftConsensus.Seen look() throws IOException {
+    private RaftConsensus.Seen look(int entries) throws IOException {
         try {
-            return engine.look(Sight.ENTRIES).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            return engine.look(entries).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
             throw new IOException("the engine does not answer", e);
         }
