@@ -51,8 +51,16 @@ public final class Labctl implements Session.Source, Caller {
 
     private final Session session;
 
+    /** Whether the user has given this command, and not another verb. */
+    private final boolean isTyped;
+
     public Labctl(Session session) {
+        this(session, true);
+    }
+
+    private Labctl(Session session, boolean isTyped) {
         this.session = session;
+        this.isTyped = isTyped;
     }
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
@@ -123,7 +131,7 @@ public final class Labctl implements Session.Source, Caller {
 
     @Override
     public int call(Session other, List<String> words) {
-        return new Labctl(other).run(words.toArray(String[]::new));
+        return new Labctl(other, false).run(words.toArray(String[]::new));
     }
 
     /**
@@ -143,7 +151,9 @@ public final class Labctl implements Session.Source, Caller {
             return Noting.run(
                     seating.session(),
                     seating.words(),
-                    it -> new Labctl(it).runSeated(seating.words().toArray(String[]::new)));
+                    it ->
+                            new Labctl(it, isTyped)
+                                    .runSeated(seating.words().toArray(String[]::new)));
         } catch (LabFailure e) { // no such seat, or the lab's record is damaged
             return failed(e);
         }
@@ -168,14 +178,14 @@ public final class Labctl implements Session.Source, Caller {
     }
 
     /** Any verb may have made, changed or removed its lab, also one that fails. */
-    private static int runAndEnrol(CommandLine.ParseResult parsed) {
+    private int runAndEnrol(CommandLine.ParseResult parsed) {
         try {
             return new CommandLine.RunLast().execute(parsed);
         } finally {
             for (var mixin : parsed.asCommandLineList().getLast().getMixins().values()) {
                 if (mixin instanceof LabOptions lab) {
                     lab.enrol();
-                    Messenger.after(parsed.subcommand().commandSpec().name(), lab);
+                    Messenger.after(parsed.subcommand().commandSpec().name(), isTyped, lab);
                 }
             }
         }
@@ -208,7 +218,7 @@ public final class Labctl implements Session.Source, Caller {
         line.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
         addSharedOptions(line);
         session.seat().map(Seating::defaults).ifPresent(line::setDefaultValueProvider);
-        line.setExecutionStrategy(Labctl::runAndEnrol);
+        line.setExecutionStrategy(this::runAndEnrol);
         line.setCaseInsensitiveEnumValuesAllowed(true);
         line.setParameterExceptionHandler((e, _) -> misused(e));
         line.setExecutionExceptionHandler((e, _, _) -> failed(e));

@@ -43,9 +43,11 @@ public final class Messenger {
     /**
      * Follows a verb that has ended. {@code down} leaves nothing running, so the messenger ends;
      * the next lab or lesson wakes it. A room is never the reason why such a verb fails.
+     *
+     * @param isTyped by the user; the {@code down} with which a lesson begins ends nothing
      */
-    public static void after(String verb, LabOptions options) {
-        if (!HEEDED.contains(verb)) {
+    public static void after(String verb, boolean isTyped, LabOptions options) {
+        if (!HEEDED.contains(verb) || (verb.equals("down") && !isTyped)) {
             return;
         }
         var err = options.session().streams().err();
@@ -101,7 +103,7 @@ public final class Messenger {
         return process().process().isPresent();
     }
 
-    /** Ends the process, unless it is this one: a reset takes the lab down, too. */
+    /** Ends the process, unless it is this one, which is about to end by itself. */
     void end() {
         process()
                 .process()

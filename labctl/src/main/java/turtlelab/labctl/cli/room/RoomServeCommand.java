@@ -1,6 +1,8 @@
 package turtlelab.labctl.cli.room;
 
 import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -49,7 +51,9 @@ final class RoomServeCommand extends RoomVerb {
     void run() throws InterruptedException {
         var where = where();
         room().show().ifPresent(RoomServeCommand::refuseSecond);
-        var roll = Lessons.roll(forget ? Store.none() : room().store(), options);
+        var store = forget ? Store.none() : room().store();
+        var plans = Lessons.plans(options.session());
+        var roll = new Roll(store, plans, InstantSource.system(), new SecureRandom());
         try (var _ = CtrlC.interruptsThisThread(() -> tell("The room closes. All labs go on."));
                 var _ = (Tidying) messenger()::tidy;
                 var server = open(where, roll);

@@ -2,11 +2,15 @@ package turtlelab.labctl.cli.room;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.security.SecureRandom;
+import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.roll.Csv;
+import turtlelab.classroom.room.roll.Roll;
 import turtlelab.classroom.room.roll.Row;
 import turtlelab.classroom.room.teacher.Order;
 import turtlelab.join.base.Json;
@@ -46,7 +50,8 @@ final class RoomShowCommand extends RoomVerb {
     }
 
     private List<Row> stored() {
-        var rows = Lessons.roll(room().store(), options).rows();
+        var roll = new Roll(room().store(), Map.of(), InstantSource.system(), new SecureRandom());
+        var rows = roll.rows();
         if (rows.isEmpty()) {
             messenger().tidy();
             throw closed();

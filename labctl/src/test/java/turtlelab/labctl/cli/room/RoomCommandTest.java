@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
@@ -21,6 +22,7 @@ import turtlelab.classroom.room.roll.Row;
 import turtlelab.classroom.room.teacher.RoomServer;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
+import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lesson.Desk;
 import turtlelab.labctl.stage.Called;
@@ -77,7 +79,9 @@ class RoomCommandTest {
         await(() -> new Desk(seat()).notice().isPresent());
         assertThat(labctl("room --seat 7").out()).contains("Nobody yet.");
 
-        assertThat(messenger.isRunning()).isTrue();
+        var session = Labctl.session(Map.of("LAB_ROSTER", home.toString()), home);
+        assertThat(new Labctl(session).call(session, List.of("down", "--seat=7"))).isZero();
+        assertThat(messenger.isRunning()).as("after the down of another verb").isTrue();
         assertThat(labctl("down --seat 7").exitCode()).isZero();
         assertThat(messenger.isRunning()).isFalse();
         assertThat(messenger.seat().membership()).isPresent();
