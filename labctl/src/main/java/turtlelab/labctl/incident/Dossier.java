@@ -122,7 +122,7 @@ public final class Dossier {
     private LabFailure damaged() {
         return new LabFailure(
                 LabFailure.Kind.CONFIGURATION,
-                "the record of the incident in %s is damaged: `labctl incident start --replace` begins anew"
+                "%s has a damaged incident: run `labctl incident start --replace`"
                         .formatted(folder.path()));
     }
 

@@ -74,7 +74,7 @@ public record Examination(Optional<String> trouble, List<Order> lost) {
     String sentence(Path ledger) {
         return trouble.orElseGet(
                 () ->
-                        "Service is back, but it lacks %d of the acknowledged writes in %s, first %s."
+                        "Service is back, but lacks %d of the writes acknowledged in %s, first %s."
                                 .formatted(lost.size(), ledger, lost.getFirst().key()));
     }
 }

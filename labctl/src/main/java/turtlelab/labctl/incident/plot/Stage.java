@@ -96,7 +96,7 @@ public final class Stage {
     private static LabFailure failed(String what) {
         return new LabFailure(
                 LabFailure.Kind.UNAVAILABLE,
-                "the incident could not be staged, for want of %s: see `labctl doctor`, then repeat this"
+                "staging has failed for want of %s: see `labctl doctor`, and repeat this"
                         .formatted(what));
     }
 }

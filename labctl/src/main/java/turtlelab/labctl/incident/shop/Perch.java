@@ -45,8 +45,8 @@ public final class Perch {
             throw new UncheckedIOException(e);
         }
         var words = List.of(folder.path(), books, firstNode, life.toSeconds());
-        var main = Canary.class.getName();
-        canary().launch(List.of(), OwnJava.running(main, words.stream().map(String::valueOf).toList()));
+        var arguments = words.stream().map(String::valueOf).toList();
+        canary().launch(List.of(), OwnJava.running(Canary.class.getName(), arguments));
         if (!Deadline.in(WAKING, Clock.SYSTEM).await(PAUSE, () -> Files.exists(awake()))) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE, "the canary does not start: see " + log());
