@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import turtlelab.classroom.incident.Account;
 import turtlelab.classroom.incident.Outage;
 import turtlelab.classroom.incident.Shift;
@@ -32,6 +33,10 @@ public final class Duty {
     private static final Duration SECOND_LOOK = Duration.ofSeconds(2);
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int MOST_STEPS = 1_000;
+
+    /** Of a command of the solution, which may meet an election. */
+    private static final int TRIES = 2;
+
     private static final String GONE =
             "Service is not back: the incident's lab is gone, and the acknowledged writes with it.";
 
@@ -129,7 +134,8 @@ public final class Duty {
             save(shift.with(Shift.Kind.SOLUTION, "", Book.now()));
             wakeCanary();
             for (var line : Plot.of(shift.name()).solution(scene.get())) {
-                if (verbs.run(List.of(line.split(" ", -1))) != 0) {
+                var words = List.of(line.split(" ", -1));
+                if (IntStream.range(0, TRIES).noneMatch(_ -> verbs.run(words) == 0)) {
                     return Optional.of("`labctl %s` has failed.".formatted(line));
                 }
             }

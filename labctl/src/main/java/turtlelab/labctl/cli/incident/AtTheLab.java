@@ -7,6 +7,7 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import turtlelab.join.base.Streams;
 import turtlelab.labctl.cli.open.Caller;
 import turtlelab.labctl.cli.open.LabOptions;
@@ -18,12 +19,16 @@ import turtlelab.labctl.render.Terminal;
 
 /** Runs labctl's verbs at one lab, whatever the user's variables say of other clusters. */
 record AtTheLab(Caller caller, Session session) implements Verbs {
+    /** On a busy machine the first call of a new Java takes longer than etcdctl waits. */
+    private static final Map<String, String> PATIENCE =
+            Map.of("ETCDCTL_DIAL_TIMEOUT", "30s", "ETCDCTL_COMMAND_TIMEOUT", "30s");
 
     /** At this lab, speaking through these streams. */
     static AtTheLab of(LabOptions options, LabFolder folder, Streams streams) {
         var own = options.session();
         var environment = new HashMap<>(own.environment());
         environment.keySet().removeIf(it -> it.startsWith("ETCDCTL_") || it.equals(Seat.VARIABLE));
+        environment.putAll(PATIENCE);
         folder.seat().ifPresent(it -> environment.put(Seat.VARIABLE, it.toString()));
         var session =
                 new Session(

@@ -76,10 +76,9 @@ public final class Stage {
         }
     }
 
-    void run(String... words) {
-        if (verbs.run(List.of(words)) != 0) {
-            throw failed("`labctl %s`".formatted(String.join(" ", words)));
-        }
+    /** Repeats a command of labctl until it succeeds. */
+    void run(String... words) throws InterruptedException {
+        await("`labctl " + String.join(" ", words) + "`", () -> verbs.run(List.of(words)) == 0);
     }
 
     /** Waits for it, or fails in its name. */
