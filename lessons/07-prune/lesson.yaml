@@ -43,8 +43,10 @@ steps:
         else: See what `labctl status` makes of the two while the firewall is there.
       - once: { write: ok, fault: partition }
         else: Write a key at turtle1 while the firewall is there.
-      - now: { fault: none, members: 5, healthy: 5 }
+      - now: { fault: none }
         else: The firewall is still there. `labctl fault heal --all` takes it away.
+      - now: { members: 5, healthy: 5 }
+        else: The five old members should be healthy, and no other. If `labctl status` shows something else, `labctl lesson reset` begins again.
     hints:
       - The log of a turtle says so when it loses its leader. Look into `labctl logs turtle4`.
     solve:

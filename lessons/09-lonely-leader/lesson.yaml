@@ -53,6 +53,7 @@ steps:
     hints:
       - A plain get asks a majority. `--consistency=s` asks this turtle only.
     solve:
+      - fails: labctl ctl --endpoints {turtle1} --command-timeout 7s get greeting
       - labctl ctl --endpoints {turtle1} get greeting --consistency=s
   - name: heal
     predict:
@@ -61,14 +62,16 @@ steps:
       right: again
       because: >-
         turtle1 hears of a higher term and follows. Whatever it had in its log alone is overwritten
-        by the new leader's entries. Nobody had been told that it was safe.
+        by the new leader's entries. Nobody had been told that it was safe. But turtle1 keeps a
+        request for seven seconds. Had the cables come back that soon, it would have passed lonely on
+        to the new leader, long after the client gave up.
     check:
       - now: { fault: none }
         else: turtle1 is still cut off.
       - now: { healthy: 5, logs: equal }
         else: "{behind} has not caught up. Give it a moment."
-      - once: { read: greeting, at: turtle1, exit: 0, fault: none }
-        else: Read greeting at turtle1 once more.
+      - once: { read: greeting, at: turtle1, answer: again, fault: none }
+        else: Read greeting at turtle1 once more. If it says lonely, your timed-out write has arrived after all; put again once more.
     hints:
       - "`labctl fault heal --all`"
     solve:
