@@ -12,7 +12,7 @@ import { button, deed, Proposal } from "./proposal.js";
 const FIRST_LESSON = "first-cluster";
 
 export class LessonPanel {
-  #proposal = new Proposal(byId("lesson-answer"), { quiet: true });
+  #proposal = new Proposal(byId("lesson-answer"), { quiet: (verb) => verb !== "lesson_solve" });
   #changed = changes();
   #stepChanged = changes();
   #questionChanged = changes();

@@ -43,10 +43,10 @@ export class Proposal {
 
   /**
    * @param {HTMLElement} box
-   * @param {{onTrial?: (trial?: Trial) => void, quiet?: boolean}} manner `quiet` tells only the
-   *   command of what went well, since the page shows the rest
+   * @param {{onTrial?: (trial?: Trial) => void, quiet?: (verb: string) => boolean}} manner
+   *   of a `quiet` verb that went well only the command is told, since the page shows the rest
    */
-  constructor(box, { onTrial = () => {}, quiet = false } = {}) {
+  constructor(box, { onTrial = () => {}, quiet = () => false } = {}) {
     this.#box = box;
     this.#onTrial = onTrial;
     this.#quiet = quiet;
@@ -83,7 +83,7 @@ export class Proposal {
       const insist = button("Do it all the same", () => this.perform(wish, said));
       this.#show(ending, said, command, insist, this.#cancel());
     } else if (ending === "done") {
-      this.#show(ending, this.#quiet ? "" : said.trim() || "Done.", command);
+      this.#show(ending, this.#quiet(wish.verb) ? "" : said.trim() || "Done.", command);
     } else {
       this.#show(ending, said, command);
     }

@@ -27,7 +27,7 @@ export class SlowMotion {
    * @param {Playhead} playhead
    */
   constructor(choice, playhead) {
-    const proposal = new Proposal(byId("time-answer"), { quiet: true });
+    const proposal = new Proposal(byId("time-answer"), { quiet: () => true });
     const act = (/** @type {string} */ verb, /** @type {number[]} */ ...words) => {
       playhead.goLive();
       void proposal.perform(deed(verb, ...words));
