@@ -5,7 +5,9 @@
 /** @import { Point } from "./places.js" */
 import { sameLink } from "../model/traffic.js";
 import { classes, shape } from "./pen.js";
-import { along, degrees, translate } from "./places.js";
+import { along, degrees, freeSpot, translate } from "./places.js";
+
+/** @typedef {{from: Point, to: Point, spot: Point}} Way with the spot for its sign */
 
 /** Faults under which something still arrives. */
 const HINDERING = new Set(["delay", "bandwidth", "loss", "reset", "flap"]);
@@ -25,7 +27,8 @@ export function links(places, faults, wouldBeCut) {
     seats.slice(i + 1).map(([to, there]) => {
       const [forth, back] = [on({ from, to }), on({ from: to, to: from })];
       const maybe = wouldBeCut(from, to) && !(forth.some(cuts) && back.some(cuts));
-      const drawn = maybe ? cut(here, there, SCISSORS, "maybe") : link(here, there, forth, back);
+      const way = { from: here, to: there, spot: freeSpot(here, there, [...places.values()]) };
+      const drawn = maybe ? cut(way, SCISSORS, "maybe") : link(way, forth, back);
       const words = [...new Set([...forth, ...back])].map((fault) => fault.words).join("; ");
       drawn.append(shape("title", {}, `${from} and ${to}: ${words || "whole"}`));
       return drawn;
@@ -39,40 +42,35 @@ function cuts({ kind }) {
 }
 
 /**
- * @param {Point} here
- * @param {Point} there
+ * @param {Way} way
  * @param {Fault[]} forth
  * @param {Fault[]} back
  */
-function link(here, there, forth, back) {
-  if (forth.some(cuts) && back.some(cuts)) return cut(here, there, SCISSORS);
-  if (forth.some(cuts)) return cut(here, there, BARRED_ARROW, "one-way");
-  if (back.some(cuts)) return cut(there, here, BARRED_ARROW, "one-way");
+function link(way, forth, back) {
+  if (forth.some(cuts) && back.some(cuts)) return cut(way, SCISSORS);
+  if (forth.some(cuts)) return cut(way, BARRED_ARROW, "one-way");
+  if (back.some(cuts)) return cut({ ...way, from: way.to, to: way.from }, BARRED_ARROW, "one-way");
   const [fault] = [...forth, ...back];
-  if (!fault) return shape("g", { class: "link" }, line(here, there));
+  if (!fault) return shape("g", { class: "link" }, line(way));
   const dose = fault.words.match(/\b\d+(?:\.\d+)?(?:ms|s|%|k|m)(?!\w)/i)?.[0] ?? "";
-  const { x, y } = along(here, there, 0.5);
+  const { x, y } = way.spot;
   const label = shape("text", { class: "note", x, y: y + 4 }, `${fault.kind} ${dose}`.trim());
-  return shape("g", { class: "link slow" }, line(here, there), label);
+  return shape("g", { class: "link slow" }, line(way), label);
 }
 
 /**
- * @param {Point} from
- * @param {Point} to
+ * @param {Way} way
  * @param {string} sign
  * @param {string} [manner]
  */
-function cut(from, to, sign, manner) {
-  const transform = `${translate(along(from, to, 0.5))} rotate(${degrees(from, to)})`;
+function cut(way, sign, manner) {
+  const transform = `${translate(way.spot)} rotate(${degrees(way.from, way.to)})`;
   const mark = shape("path", { class: "sign", d: sign, transform });
-  return shape("g", { class: classes("link cut", manner) }, line(from, to), mark);
+  return shape("g", { class: classes("link cut", manner) }, line(way), mark);
 }
 
-/**
- * @param {Point} from
- * @param {Point} to
- */
-function line(from, to) {
+/** @param {Way} way */
+function line({ from, to }) {
   const [start, end] = [along(from, to, 0), along(from, to, 1)];
   return shape("line", { x1: start.x, y1: start.y, x2: end.x, y2: end.y });
 }

@@ -55,6 +55,19 @@ export function along(from, to, way, aside = 0) {
   return { x: from.x + x * far - y * aside, y: from.y + y * far + x * aside };
 }
 
+/**
+ * The middle of a link, or the nearest place on it where no turtle's name stands.
+ * @param {Point} from
+ * @param {Point} to
+ * @param {Point[]} turtles
+ */
+export function freeSpot(from, to, turtles) {
+  const spots = [0.5, 0.65, 0.35, 0.88, 0.12].map((way) => along(from, to, way));
+  const isFree = (/** @type {Point} */ { x, y }) =>
+    !turtles.some((it) => Math.abs(x - it.x) < 70 && y - it.y > 55 && y - it.y < 132);
+  return spots.find(isFree) ?? spots[0];
+}
+
 /** @param {Point} point */
 export function translate({ x, y }) {
   return `translate(${x.toFixed(1)} ${y.toFixed(1)})`;

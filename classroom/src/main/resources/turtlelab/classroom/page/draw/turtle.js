@@ -75,9 +75,7 @@ export class TurtleShape {
     write(this.#term, role ? String(role.term) : WITHOUT_TERM[condition]);
     set(this.#term, { class: classes("term", (role?.term ?? 0) > 999 && "long") });
     write(this.#word, turtle.word);
-    const note = [troubled && trouble, turtle.vote, reason].find(
-      (words) => words && !words.includes(turtle.word),
-    ) || "";
+    const note = remark(turtle, troubled ? trouble : "");
     set(this.#note, { class: classes("note", (doomed || note === trouble) && "trouble") });
     write(this.#note, doomed ? "would take no part" : shorten(note, 26));
     this.#turn += ((((gaze - this.#turn) % 360) + 540) % 360) - 180; // the shorter way round
@@ -91,6 +89,16 @@ export class TurtleShape {
       "stroke-dasharray": `${((share ?? 0) * 100).toFixed(1)} 200`,
     });
   }
+}
+
+/**
+ * The line under its role, which does not say that again. In an election the vote matters most.
+ * @param {Turtle} turtle
+ * @param {string} trouble
+ */
+function remark({ role, word, vote, reason }, trouble) {
+  const all = [role?.role === "candidate" ? vote : "", trouble, vote, reason];
+  return all.find((words) => words && !words.includes(word)) ?? "";
 }
 
 function limbs() {
