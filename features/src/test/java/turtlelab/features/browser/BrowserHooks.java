@@ -1,0 +1,47 @@
+package turtlelab.features.browser;
+
+import io.cucumber.java.After;
+import io.cucumber.java.AfterAll;
+import io.cucumber.java.Before;
+import io.cucumber.java.Scenario;
+import java.io.IOException;
+import org.junit.jupiter.api.Assumptions;
+import turtlelab.join.base.Thorough;
+
+/** When scenarios in a browser are played, and what is left of them. */
+public final class BrowserHooks {
+
+    /** They bring their own lab, so another engine, driver or TLS would only repeat them. */
+    @Before(value = "@in-a-browser", order = 1)
+    public void theyAreWanted() {
+        if (!Boolean.getBoolean("lab.browser")) {
+            Thorough.only("the page in Chromium, also by -Dlab.browser");
+        }
+        Assumptions.assumeFalse(Boolean.getBoolean("lab.tls"), "skipped: played without TLS");
+        if (!Chromium.isInstalled()) {
+            var reason = "Skipped: the page in a browser (apt-get install chromium-driver)";
+            System.out.println(reason);
+            Assumptions.abort(reason);
+        }
+    }
+
+    /** A scenario that passes leaves its lab whole. */
+    @After("@in-a-browser")
+    public void whatHasFailedMakesRoom(Scenario scenario) throws IOException, InterruptedException {
+        if (scenario.isFailed()) {
+            try {
+                var page = Classroom.pageIfAny();
+                if (page.isPresent()) {
+                    Screenshots.keep("failure-" + scenario.getLine(), page.get());
+                }
+            } finally {
+                Classroom.clear();
+            }
+        }
+    }
+
+    @AfterAll
+    public static void closeTheClassroom() throws IOException, InterruptedException {
+        Classroom.clear();
+    }
+}

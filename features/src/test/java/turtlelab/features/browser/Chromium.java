@@ -1,0 +1,99 @@
+package turtlelab.features.browser;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.logging.Level;
+import org.openqa.selenium.chrome.ChromeDriverService;
+import org.openqa.selenium.chrome.ChromeOptions;
+import org.openqa.selenium.logging.LogEntry;
+import org.openqa.selenium.logging.LogType;
+import org.openqa.selenium.logging.LoggingPreferences;
+import org.openqa.selenium.remote.RemoteWebDriver;
+import turtlelab.labctl.lab.Programs;
+
+/** The machine's own Chromium. Both programs are named, so Selenium fetches none. */
+record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final Map<String, Object> SCREEN =
+            Map.of("width", 1360, "height", 800, "pixelRatio", 1, "mobile", false, "touch", false);
+
+    static boolean isInstalled() {
+        return program("chromium").isPresent() && program("chromedriver").isPresent();
+    }
+
+    static Chromium start() throws IOException {
+        var service =
+                new ChromeDriverService.Builder()
+                        .usingDriverExecutable(program("chromedriver").orElseThrow().toFile())
+                        .usingAnyFreePort()
+                        .build();
+        service.start();
+        try {
+            return new Chromium(service, new RemoteWebDriver(service.getUrl(), options(), false));
+        } catch (RuntimeException e) {
+            service.stop();
+            throw e;
+        }
+    }
+
+    /** What the console has said since the last time: errors of scripts, reports of the policy. */
+    List<String> complaints() {
+        return log(LogType.BROWSER);
+    }
+
+    /** The addresses that pages have asked for since the last time. */
+    List<String> requests() throws IOException {
+        var addresses = new ArrayList<String>();
+        for (var line : log(LogType.PERFORMANCE)) {
+            var message = JSON.readTree(line).path("message");
+            if (message.path("method").asText().equals("Network.requestWillBeSent")) {
+                addresses.add(message.at("/params/request/url").asText());
+            }
+        }
+        return addresses;
+    }
+
+    @Override
+    public void close() {
+        try {
+            driver.quit();
+        } finally {
+            service.stop();
+        }
+    }
+
+    private List<String> log(String type) {
+        return driver.manage().logs().get(type).getAll().stream()
+                .map(LogEntry::getMessage)
+                .toList();
+    }
+
+    private static ChromeOptions options() {
+        var logs = new LoggingPreferences();
+        logs.enable(LogType.BROWSER, Level.WARNING);
+        logs.enable(LogType.PERFORMANCE, Level.INFO);
+        var options = new ChromeOptions().setBinary(program("chromium").orElseThrow().toFile());
+        options.setCapability(ChromeOptions.LOGGING_PREFS, logs);
+        return options.setExperimentalOption("mobileEmulation", Map.of("deviceMetrics", SCREEN))
+                .addArguments(
+                        "--headless",
+                        "--no-sandbox", // CI is root; only our own page is opened
+                        "--disable-gpu",
+                        "--disable-dev-shm-usage",
+                        "--disable-lcd-text",
+                        // It resolves no name and asks no proxy, so it cannot call out.
+                        "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*",
+                        "--no-proxy-server",
+                        "--disable-background-networking",
+                        "--disable-component-update");
+    }
+
+    private static Optional<Path> program(String name) {
+        return Programs.ofThisMachine(System.getenv()).onPath(name);
+    }
+}

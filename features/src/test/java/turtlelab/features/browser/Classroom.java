@@ -1,0 +1,75 @@
+package turtlelab.features.browser;
+
+import java.io.IOException;
+import java.net.URI;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/** One lab, its view and a browser. They stay for the next scenario that asks for the same. */
+final class Classroom {
+    private static @Nullable Classroom present;
+
+    private final ViewedLab lab = new ViewedLab();
+    private final int turtles;
+    private @Nullable Chromium chromium;
+    private @Nullable URI address;
+
+    private Classroom(int turtles) throws IOException, InterruptedException {
+        this.turtles = turtles;
+    }
+
+    /** With a lab of so many turtles; with none that is up for 0. */
+    static synchronized void open(int turtles) throws IOException, InterruptedException {
+        if (present == null || present.turtles != turtles || turtles == 0) {
+            clear();
+            present = new Classroom(turtles);
+            if (turtles > 0) {
+                present.lab.type("up", "--nodes", String.valueOf(turtles));
+            }
+            present.address = present.lab.startView(0);
+            present.chromium = Chromium.start();
+        }
+        present.page().open(present.address());
+    }
+
+    static synchronized Classroom theClassroom() {
+        return Optional.ofNullable(present).orElseThrow();
+    }
+
+    static synchronized void clear() throws IOException, InterruptedException {
+        var ending = present;
+        present = null;
+        if (ending != null) {
+            try (var _ = ending.chromium) {
+                ending.lab.endView();
+            } finally {
+                ending.lab.type("down");
+            }
+        }
+    }
+
+    static synchronized Optional<ViewPage> pageIfAny() {
+        return Optional.ofNullable(present).filter(it -> it.chromium != null).map(Classroom::page);
+    }
+
+    ViewedLab lab() {
+        return lab;
+    }
+
+    Chromium chromium() {
+        return Optional.ofNullable(chromium).orElseThrow();
+    }
+
+    ViewPage page() {
+        return new ViewPage(chromium().driver());
+    }
+
+    /** The one that was printed last. */
+    URI address() {
+        return Optional.ofNullable(address).orElseThrow();
+    }
+
+    void startViewAgain() throws IOException {
+        address = lab.startView(address().getPort());
+    }
+}

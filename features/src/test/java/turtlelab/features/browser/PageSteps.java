@@ -1,0 +1,143 @@
+package turtlelab.features.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.features.browser.Classroom.theClassroom;
+
+import io.cucumber.java.en.Given;
+import io.cucumber.java.en.Then;
+import io.cucumber.java.en.When;
+import java.io.IOException;
+import java.util.List;
+import org.openqa.selenium.By;
+
+/** Sentences about the page as a whole: its text, its server, and the lesson beside the picture. */
+public final class PageSteps {
+    private static final int MOST_BYTES = 300_000;
+    private static final int RIGHT_TO_LEFT = 0x202e;
+
+    @Given("no lab is up, and the view is open in a browser")
+    public void noLab() throws IOException, InterruptedException {
+        Classroom.open(0);
+    }
+
+    @Then("the page is pictured as {string}")
+    public void isPictured(String name) throws IOException {
+        Screenshots.keep(name, page());
+    }
+
+    @When("she puts a key with the sign that turns text around")
+    public void putsATurningKey() {
+        page().fill("#key", "a" + Character.toString(RIGHT_TO_LEFT) + "b");
+        page().press("Put");
+    }
+
+    @Then("the latest keys show {string}")
+    public void keysShow(String text) {
+        page().awaitText("#keys", text);
+    }
+
+    @Then("no text has become an element")
+    public void noTextIsMarkup() {
+        assertThat(page().count("body img, body script, main b")).isZero();
+    }
+
+    @Then("a lesson's text {string} would be shown as {string}")
+    public void isRendered(String text, String html) {
+        var script =
+                """
+                const [text, done] = arguments;
+                import("/web/markdown.js").then(({ markdown }) =>
+                  done(markdown(text).map((block) => block.outerHTML).join("")));
+                """;
+        assertThat(page().driver().executeAsyncScript(script, text)).isEqualTo(html);
+    }
+
+    @Then("the token has left the address bar")
+    public void theTokenIsGone() {
+        assertThat(page().driver().getCurrentUrl()).endsWith("/").doesNotContain("token");
+        assertThat(page().driver().manage().getCookies()).isEmpty();
+    }
+
+    @Then("all files of the page together have less than 300 kB")
+    public void isSmall() {
+        var script =
+                """
+                return performance.getEntries().filter((it) => it.initiatorType !== "fetch")
+                  .reduce((sum, it) => sum + (it.decodedBodySize ?? 0), 0);
+                """;
+        assertThat((Long) page().driver().executeScript(script)).isBetween(1L, (long) MOST_BYTES);
+    }
+
+    @Then("the browser has reported nothing and asked no other host")
+    public void isClean() throws IOException {
+        var own = "http://" + theClassroom().address().getAuthority() + "/";
+        var chromium = theClassroom().chromium();
+        assertThat(chromium.complaints()).allMatch(it -> it.startsWith(own + "events - Failed"));
+        assertThat(chromium.requests())
+                .contains(own + "events")
+                .filteredOn(it -> it.startsWith("http") || it.startsWith("ws"))
+                .allMatch(it -> it.startsWith(own));
+    }
+
+    @When("labctl view ends")
+    public void theViewEnds() throws InterruptedException {
+        theClassroom().lab().endView();
+    }
+
+    @Then("the page turns grey and says since when it has no news")
+    public void turnsGrey() {
+        page().awaitText("body.lost #lost", "No news since");
+    }
+
+    @When("somebody types {string}")
+    public void types(String command) throws IOException, InterruptedException {
+        var words = List.of(command.split(" ", -1));
+        theClassroom().lab().type(words.subList(1, words.size()).toArray(String[]::new));
+    }
+
+    @When("labctl view starts again")
+    public void theViewStarts() throws IOException {
+        theClassroom().startViewAgain();
+    }
+
+    @Then("the page is live again by itself")
+    public void isLiveAgain() {
+        page().await("the page is live", () -> page().count("body.lost") == 0);
+    }
+
+    @Then("the lesson says {string}")
+    public void theLessonSays(String text) {
+        page().await(
+                        "the lesson says " + text,
+                        () -> page().text("#lesson").contains(text) && isAnswered());
+    }
+
+    @When("she predicts the first answer")
+    public void predicts() {
+        page().await("a question", () -> page().count("#prediction button") > 0);
+        page().driver().findElement(By.cssSelector("#prediction button")).click();
+        page().await("it is noted", () -> page().count("#prediction [aria-pressed=true]") == 1);
+    }
+
+    @When("she has each step solved and goes on")
+    public void solvesAll() {
+        for (int step = 1; ; step++) {
+            theLessonSays("Step " + step + " of");
+            page().press("Solve");
+            page().press("Do it");
+            theLessonSays("is done.");
+            if (page().text("#unmet").contains("The lesson is done")) {
+                return;
+            }
+            page().press("Next");
+        }
+    }
+
+    private static boolean isAnswered() {
+        return page().count("#lesson-answer[data-kind=waiting]") == 0;
+    }
+
+    private static ViewPage page() {
+        return theClassroom().page();
+    }
+}

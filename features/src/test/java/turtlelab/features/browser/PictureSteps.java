@@ -1,0 +1,170 @@
+package turtlelab.features.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static turtlelab.features.browser.Classroom.theClassroom;
+
+import io.cucumber.java.en.Given;
+import io.cucumber.java.en.Then;
+import io.cucumber.java.en.When;
+import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import org.openqa.selenium.Keys;
+
+/** Sentences about the turtles on the page, and the hands on them. */
+public final class PictureSteps {
+    private static final int MOST_STEPS = 300;
+
+    private ViewPage.Leader chosen = new ViewPage.Leader("", 0);
+
+    @Given("a lab of {int} turtles is shown in a browser")
+    public void aLabIsShown(int turtles) throws IOException, InterruptedException {
+        Classroom.open(turtles);
+        allAreWell(turtles);
+    }
+
+    @Then("the page shows {int} healthy turtles, one of which leads")
+    public void allAreWell(int turtles) {
+        page().await(
+                        turtles + " are healthy",
+                        () -> shown(", healthy") == turtles && page().leader().isPresent());
+    }
+
+    @When("she chooses the leader")
+    public void choosesTheLeader() {
+        var found = new AtomicReference<ViewPage.Leader>();
+        page().await(
+                        "one leads",
+                        () -> {
+                            page().leader().ifPresent(found::set);
+                            return found.get() != null;
+                        });
+        chosen = found.get();
+        page().choose(chosen.name());
+    }
+
+    @When("she presses {string}")
+    public void presses(String label) {
+        page().press(label);
+    }
+
+    @When("she presses {string} and confirms")
+    public void pressesAndConfirms(String label) {
+        page().press(label);
+        page().press("Do it");
+    }
+
+    @Then("she is told what would happen, beside {string} and its name")
+    public void isTold(String command) {
+        page().awaitText("#answer code", command + " " + chosen.name());
+        assertThat(page().text("#answer p")).contains("new leader");
+        page().await("it is drawn as it would be", () -> page().count(".turtle.doomed") == 1);
+        assertThat(shown(chosen.name() + ", stopped")).isZero();
+    }
+
+    @Then("another turtle is shown to lead in a later term")
+    public void anotherLeads() {
+        page().await("another leads", this::isSucceeded);
+        page().awaitText(".band.reign", "leads, term");
+    }
+
+    @Then("the old leader is shown as stopped, and its log as not known")
+    public void isShownAsStopped() {
+        page().await("it is stopped", () -> shown(chosen.name() + ", stopped") == 1);
+        assertThat(page().text("#logs tbody tr"))
+                .containsPattern(chosen.name() + "\\s+not known: stopped");
+    }
+
+    @Then("the arrow key leads her back to when the old leader led")
+    public void goesBack() {
+        page().await(
+                        "the old leader is seen again",
+                        () -> {
+                            page().strike(Keys.ARROW_LEFT);
+                            page().awaitText("#corner", "ago");
+                            return page().leader().filter(chosen::equals).isPresent();
+                        });
+    }
+
+    @Then("{int} links are shown as cut")
+    public void linksAreCut(int links) {
+        page().await(links + " cut links", () -> page().count(".link.cut:not(.maybe)") == links);
+    }
+
+    @Then("the old leader is shown to know no leader")
+    public void isAlone() {
+        page().await(
+                        "it is alone",
+                        () ->
+                                page().turtles().stream()
+                                        .filter(it -> it.startsWith(chosen.name() + ","))
+                                        .anyMatch(it -> it.contains(", unhealthy")));
+    }
+
+    @When("she puts {string} = {string} at the leader")
+    public void puts(String key, String value) {
+        page().fill("#key", key);
+        page().fill("#value", value);
+        page().await("the put is acknowledged", PictureSteps::triesToPut);
+    }
+
+    /** On a busy machine the first one may time out. */
+    private static boolean triesToPut() {
+        page().leader().ifPresent(leader -> page().choose(leader.name()));
+        page().press("Put");
+        page().await("an answer", () -> page().count("#heard[data-kind=waiting]") == 0);
+        return page().text("#heard[data-kind=done] p").equals("OK");
+    }
+
+    @When("she lets time go by hand")
+    public void goesByHand() {
+        page().press("By hand");
+        page().awaitText("#remark", "Time stands");
+    }
+
+    @When("she lets one message after the other go until a vote is granted")
+    public void stepsToAVote() {
+        stepUntil(() -> page().text("#held option").lines().anyMatch(PictureSteps::isAVote));
+    }
+
+    @Then("a candidate is shown, and messages wait on the links")
+    public void messagesWait() {
+        page().await("messages are drawn", () -> page().count(".message.held") > 0);
+        page().await("a candidate", () -> shown(", candidate") > 0);
+    }
+
+    @When("she lets one message after the other go until another turtle leads")
+    public void stepsToALeader() {
+        stepUntil(this::isSucceeded);
+    }
+
+    private static boolean isAVote(String message) {
+        return message.startsWith("vote-granted");
+    }
+
+    private void stepUntil(BooleanSupplier reached) {
+        for (int steps = 0; !reached.getAsBoolean(); steps++) {
+            assertThat(steps).as("steps").isLessThan(MOST_STEPS);
+            var first = page().firstHeld();
+            page().press(first.isEmpty() ? "Let time go on" : "Let go");
+            page().await("the step is done", () -> page().count("[data-kind=waiting]") == 0);
+            if (!first.isEmpty()) {
+                page().await("the message has gone", () -> !page().firstHeld().equals(first));
+            }
+        }
+    }
+
+    private boolean isSucceeded() {
+        return page().leader()
+                .filter(it -> !it.name().equals(chosen.name()) && it.term() > chosen.term())
+                .isPresent();
+    }
+
+    private static long shown(String words) {
+        return page().turtles().stream().filter(it -> it.contains(words)).count();
+    }
+
+    private static ViewPage page() {
+        return theClassroom().page();
+    }
+}

@@ -1,0 +1,117 @@
+package turtlelab.features.browser;
+
+import java.net.URI;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import org.openqa.selenium.By;
+import org.openqa.selenium.ElementNotInteractableException;
+import org.openqa.selenium.NoSuchElementException;
+import org.openqa.selenium.OutputType;
+import org.openqa.selenium.StaleElementReferenceException;
+import org.openqa.selenium.WebElement;
+import org.openqa.selenium.interactions.Actions;
+import org.openqa.selenium.remote.RemoteWebDriver;
+import org.openqa.selenium.support.ui.FluentWait;
+import turtlelab.features.stage.Patience;
+
+/** The page, as a user reads and presses it. Turtles are read as a screen reader says them. */
+record ViewPage(RemoteWebDriver driver) {
+    private static final Duration LIMIT = Patience.ofSeconds(45);
+
+    /** A turtle that says that it leads. */
+    record Leader(String name, long term) {}
+
+    void open(URI address) {
+        driver.get("about:blank");
+        driver.get(address.toString());
+        await("the page is connected", () -> text("#corner").matches("live|.* late"));
+    }
+
+    /** What is shown there, a line for each element. */
+    String text(String selector) {
+        return String.join("\n", all(selector, "it.innerText ?? it.textContent"));
+    }
+
+    int count(String selector) {
+        return driver.findElements(By.cssSelector(selector)).size();
+    }
+
+    /** Each such as {@code turtle1, follower, term 2, follows turtle3, healthy}. */
+    List<String> turtles() {
+        return all(".turtle", "it.ariaLabel");
+    }
+
+    /** The one that leads, if there is just one. */
+    Optional<Leader> leader() {
+        var leaders =
+                turtles().stream()
+                        .map(it -> List.of(it.split(", ", -1)))
+                        .filter(it -> it.get(1).equals("leader"))
+                        .map(it -> new Leader(it.get(0), Long.parseLong(it.get(2).substring(5))))
+                        .toList();
+        return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
+    }
+
+    /** The number of the held message that would go next. */
+    String firstHeld() {
+        return String.join("", all("#held", "it.value"));
+    }
+
+    void choose(String turtle) {
+        driver.findElement(By.cssSelector("[data-name='" + turtle + "'] .term")).click();
+        awaitText("#chosen", turtle);
+    }
+
+    /** Waits for a button to be usable, and presses it. What follows a colon need not be said. */
+    void press(String label) {
+        var path = "//button[(. = '%s' or starts-with(., '%s:')) and not(@aria-disabled = 'true')]";
+        await(
+                "a button " + label,
+                () -> {
+                    driver.findElements(By.xpath(path.replace("%s", label))).stream()
+                            .filter(WebElement::isDisplayed)
+                            .findFirst()
+                            .orElseThrow(() -> new NoSuchElementException(label))
+                            .click();
+                    return true;
+                });
+    }
+
+    void fill(String selector, String text) {
+        var field = driver.findElement(By.cssSelector(selector));
+        field.clear();
+        field.sendKeys(text);
+    }
+
+    void strike(CharSequence key) {
+        new Actions(driver).sendKeys(key).perform();
+    }
+
+    void awaitText(String selector, String wanted) {
+        await(selector + " shows " + wanted, () -> text(selector).contains(wanted));
+    }
+
+    void await(String what, BooleanSupplier holds) {
+        new FluentWait<>(holds)
+                .withTimeout(LIMIT)
+                .pollingEvery(Duration.ofMillis(100))
+                .ignoring(NoSuchElementException.class, StaleElementReferenceException.class)
+                .ignoring(ElementNotInteractableException.class)
+                .withMessage(() -> what + "; the page says:\n" + turtles() + "\n" + text("body"))
+                .until(BooleanSupplier::getAsBoolean);
+    }
+
+    byte[] screenshot() {
+        return driver.getScreenshotAs(OutputType.BYTES);
+    }
+
+    /** In one call: between two the page may have been drawn anew. */
+    private List<String> all(String selector, String ofIt) {
+        var script = "return [...document.querySelectorAll(arguments[0])].map(it => " + ofIt + ")";
+        return driver.executeScript(script, selector) instanceof List<?> found
+                ? found.stream().map(String::valueOf).toList()
+                : List.of();
+    }
+}

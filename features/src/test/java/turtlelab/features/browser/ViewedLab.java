@@ -1,0 +1,93 @@
+package turtlelab.features.browser;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.openqa.selenium.io.FileHandler;
+import org.openqa.selenium.support.ui.FluentWait;
+import turtlelab.features.stage.Built;
+import turtlelab.features.stage.Patience;
+import turtlelab.labctl.lab.Programs;
+
+/** A lab on a seat of its own, and its {@code labctl view}: both by the commands a user types. */
+final class ViewedLab {
+    private static final String SEAT = "87";
+    private static final Duration LIMIT = Patience.ofSeconds(120);
+    private static final Pattern ADDRESS = Pattern.compile("http://\\S+#token=\\w{32}");
+
+    private final Path folder;
+    private Optional<Process> view = Optional.empty();
+
+    /** Begins without a lab and without a lesson, whatever an earlier run has left. */
+    ViewedLab() throws IOException, InterruptedException {
+        var home = Programs.home().orElseThrow();
+        folder = home.resolve("features/target/viewed");
+        if (Files.exists(folder.resolve(".lab-" + SEAT))) {
+            type("down");
+        }
+        FileHandler.delete(folder.toFile());
+        Files.copy(home.resolve("lab.yaml"), Files.createDirectories(folder).resolve("lab.yaml"));
+    }
+
+    /** Types a command that must succeed, and returns what it has printed. */
+    String type(String... words) throws IOException, InterruptedException {
+        var said = folder.resolve("said");
+        var process = start(said, words);
+        boolean ended = process.waitFor(LIMIT);
+        process.destroyForcibly();
+        assertThat(ended && process.exitValue() == 0)
+                .as(() -> "labctl " + String.join(" ", words) + ": " + read(said))
+                .isTrue();
+        return read(said);
+    }
+
+    /** Starts the view, on any port if that is 0, and returns the address that it prints. */
+    URI startView(int port) throws IOException {
+        var said = folder.resolve("view");
+        view = Optional.of(start(said, "view", "--no-open", "--port", String.valueOf(port)));
+        return new FluentWait<>(said)
+                .withTimeout(LIMIT)
+                .pollingEvery(Duration.ofMillis(100))
+                .withMessage(() -> "labctl view says: " + read(said))
+                .until(
+                        file -> {
+                            var found = ADDRESS.matcher(read(file));
+                            return found.find() ? URI.create(found.group()) : null;
+                        });
+    }
+
+    void endView() throws InterruptedException {
+        if (view.isPresent()) {
+            view.get().destroy();
+            assertThat(view.get().waitFor(LIMIT)).as("labctl view ends").isTrue();
+            view = Optional.empty();
+        }
+    }
+
+    private Process start(Path said, String... words) throws IOException {
+        var labctl = Built.program("labctl/bin/labctl").toString();
+        var builder =
+                new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(words)).toList());
+        builder.environment().put("LAB_SEAT", SEAT);
+        return builder.directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile())
+                .start();
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

@@ -1,0 +1,80 @@
+@in-a-browser @only-local @only-turtled
+Feature: A live picture of the real cluster
+  A learner sees in her browser what the turtles do, and breaks and heals them from there.
+
+  Rule: Every deed is foretold, and what follows is seen
+
+    Scenario: The leader is killed by a button
+      Given a lab of 5 turtles is shown in a browser
+      When she puts "greeting" = "hello" at the leader
+      And she chooses the leader
+      And she presses "Kill"
+      Then she is told what would happen, beside "labctl kill" and its name
+      And the page is pictured as "what-if"
+      When she presses "Do it"
+      Then another turtle is shown to lead in a later term
+      And the old leader is shown as stopped, and its log as not known
+      And the arrow key leads her back to when the old leader led
+      When she presses "Start" and confirms
+      Then the page shows 5 healthy turtles, one of which leads
+      And the browser has reported nothing and asked no other host
+
+    Scenario: The leader is cut off by a button
+      Given a lab of 5 turtles is shown in a browser
+      When she chooses the leader
+      And she presses "Cut off" and confirms
+      Then 4 links are shown as cut
+      And another turtle is shown to lead in a later term
+      And the old leader is shown to know no leader
+      When she puts "greeting" = "hello again" at the leader
+      Then the latest keys show "greeting hello again"
+      And the page is pictured as "partition"
+      When she presses "Heal" and confirms
+      Then 0 links are shown as cut
+      And the page shows 5 healthy turtles, one of which leads
+
+  Rule: Time can stand, and go on message by message
+
+    Scenario: An election is followed by hand
+      Given a lab of 5 turtles is shown in a browser
+      When she chooses the leader
+      And she lets time go by hand
+      And she presses "Kill" and confirms
+      Then the old leader is shown as stopped, and its log as not known
+      When she lets one message after the other go until a vote is granted
+      Then a candidate is shown, and messages wait on the links
+      And the page is pictured as "election"
+      When she lets one message after the other go until another turtle leads
+      And she presses "Full"
+      And she presses "Start" and confirms
+      Then the page shows 5 healthy turtles, one of which leads
+      And the browser has reported nothing and asked no other host
+
+  Rule: What users write stays text, and the page stays at home
+
+    Scenario: Keys and lessons have markup in them
+      Given a lab of 5 turtles is shown in a browser
+      When she puts "<img src=x onerror=alert(1)>" = "</script><b>" at the leader
+      And she puts a key with the sign that turns text around
+      Then the latest keys show "<img src=x onerror=alert(1)> </script><b>"
+      And the latest keys show "a\u202eb"
+      And no text has become an element
+      And a lesson's text "**a** `<i>` <b>" would be shown as "<p><strong>a</strong> <code>&lt;i&gt;</code> &lt;b&gt;</p>"
+      And a lesson's text "* [a](javascript:b)" would be shown as "<ul><li>[a](javascript:b)</li></ul>"
+      And the page is pictured as "markup"
+      And the token has left the address bar
+      And all files of the page together have less than 300 kB
+      And the browser has reported nothing and asked no other host
+
+  Rule: The picture finds its way back
+
+    Scenario: labctl view is started anew
+      Given a lab of 5 turtles is shown in a browser
+      When labctl view ends
+      Then the page turns grey and says since when it has no news
+      And the page is pictured as "lost"
+      When somebody types "labctl ctl put meanwhile much"
+      And labctl view starts again
+      Then the page is live again by itself
+      And the latest keys show "meanwhile much"
+      And the page shows 5 healthy turtles, one of which leads
