@@ -16,7 +16,7 @@ class Row {
   question = element("q");
   state = element("span", { class: "state" });
   remark = element("small");
-  lesson = element("td", { class: "free" });
+  lesson = element("td", { class: "lesson" });
   step = element("td");
   numbers = [0, 1, 2].map(() => element("td", { class: "number" }));
 
