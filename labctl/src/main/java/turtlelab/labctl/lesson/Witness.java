@@ -77,6 +77,8 @@ public final class Witness {
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
+        } catch (BadLesson _) {
+            return streams; // its files are damaged, as the next check will tell
         }
         return Collections.disjoint(Call.beforeKeys(words), UNHEARD)
                 ? new Streams(streams.in(), echo.of(streams.out()), echo.of(streams.err()))

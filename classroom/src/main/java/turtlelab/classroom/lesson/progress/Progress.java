@@ -29,9 +29,9 @@ public record Progress(
      * What is forgotten when the next step begins.
      *
      * @param chosen the number of the predicted answer; 0 while there is none
-     * @param warned whether {@code next} has said that the step is not met
+     * @param told whether the terminal has said how the step stands, so that {@code next} need not
      */
-    public record AtStep(long began, boolean met, int hints, int chosen, boolean warned) {}
+    public record AtStep(long began, boolean met, int hints, int chosen, boolean told) {}
 
     /** Before the first step, whose lab is not there yet. */
     public static Progress begin(String lesson, int minutes, int steps, long now) {
@@ -52,41 +52,30 @@ public record Progress(
     }
 
     /** After a check that the learner has asked for. */
-    public Progress checked(boolean isMet, long now) {
-        int failed = isMet ? 0 : failedInARow + 1;
-        var counted =
-                new Progress(
-                        lesson,
-                        minutes,
-                        step,
-                        steps,
-                        began,
-                        lastMet,
-                        attempts + 1,
-                        failed,
-                        hints,
-                        here);
-        return isMet ? counted.metAt(now) : counted;
+    public Progress checked() {
+        int failed = met() ? 0 : failedInARow + 1;
+        return new Progress(
+                lesson, minutes, step, steps, began, lastMet, attempts + 1, failed, hints, here);
     }
 
     public Progress metAt(long now) {
-        var done = new AtStep(here.began(), true, here.hints(), here.chosen(), here.warned());
+        var done = new AtStep(here.began(), true, here.hints(), here.chosen(), false);
         return met()
                 ? this
                 : new Progress(lesson, minutes, step, steps, began, now, attempts, 0, hints, done);
     }
 
     public Progress hinted() {
-        var more = new AtStep(here.began(), met(), here.hints() + 1, here.chosen(), here.warned());
+        var more = new AtStep(here.began(), met(), here.hints() + 1, here.chosen(), here.told());
         return with(step, hints + 1, more);
     }
 
     public Progress predicted(int answer) {
-        var said = new AtStep(here.began(), met(), here.hints(), answer, here.warned());
+        var said = new AtStep(here.began(), met(), here.hints(), answer, here.told());
         return with(step, hints, said);
     }
 
-    public Progress warned() {
+    public Progress told() {
         return with(
                 step, hints, new AtStep(here.began(), met(), here.hints(), here.chosen(), true));
     }

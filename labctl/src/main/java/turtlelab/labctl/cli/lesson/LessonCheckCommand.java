@@ -3,7 +3,6 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.lesson.Course;
 
 /** {@code labctl lesson check}. */
@@ -23,7 +22,8 @@ final class LessonCheckCommand extends LessonVerb {
     int act() throws InterruptedException {
         var course = new Course(bench());
         var seen = sitting(course);
-        var sitting = course.tutor().note(seen, it -> it.checked(it.met(), Book.now()));
+        var sitting =
+                course.tutor().note(seen, it -> it.met() ? it.checked().told() : it.checked());
         boolean met = sitting.progress().met();
         if (json) {
             board().line(json(sitting));

@@ -19,17 +19,16 @@ final class LessonNextCommand extends LessonVerb {
 
     @Override
     int act() throws InterruptedException {
-        boolean wasMet = desk().progress().filter(Progress::met).isPresent();
         var course = new Course(bench());
         var sitting = sitting(course);
         var progress = sitting.progress();
-        if (!progress.met() && !progress.here().warned()) {
-            board().say(Board.place(course.tutor().note(sitting, Progress::warned)) + ". Not yet:");
+        if (!progress.met() && !progress.here().told()) {
+            board().say(Board.place(course.tutor().note(sitting, Progress::told)) + ". Not yet:");
             board().say("  ", sitting.unmet().getFirst());
             board().say("To skip this step, say `labctl lesson next` again.");
             return ExitCodes.CHECK_FAILED;
         }
-        if (progress.met() && !wasMet) {
+        if (progress.met() && !progress.here().told()) {
             board().outcome(sitting);
             board().line("");
         }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import turtlelab.classroom.lesson.progress.Progress;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.lesson.Course;
@@ -33,13 +34,13 @@ final class LessonSolveCommand extends LessonVerb {
         boolean met = sitting.progress().met();
         if (met && (troubles.isEmpty() || !strict)) {
             board().line("");
-            board().met(sitting);
+            board().met(course.tutor().note(sitting, Progress::told));
             return ExitCodes.OK;
         }
         Stream.concat(troubles.stream(), sitting.unmet().stream()).forEach(bench()::tell);
         bench().tell(
                         "The lab is not as the solution expects: `labctl lesson reset` puts it"
-                            + " right.");
+                                + " right.");
         return ExitCodes.CHECK_FAILED;
     }
 }

@@ -53,10 +53,8 @@ public final class CommandLog {
                     Files.writeString(reader, line, UTF_8, StandardOpenOption.APPEND);
                 }
             }
-        } catch (NoSuchFileException _) {
-            return; // switched off meanwhile
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+        } catch (IOException _) {
+            return; // switched off meanwhile, or no room: the command has ended as it has
         }
     }
 

@@ -91,7 +91,7 @@ class LessonCommandTest {
 
         done("kill turtle3");
         assertThat(done("lesson check")).contains("soon (you expected: never). Just so.");
-        assertThat(done("lesson next")).contains("Bring it.");
+        assertThat(done("lesson next")).contains("Bring it.").doesNotContain("Just so.");
         assertThat(done("lesson solve")).contains("$ labctl start turtle3", "That is why.");
         assertThat(done("lesson next")).startsWith("Other");
         assertThat(done("lesson list course")).containsPattern("small +5 +finished");
@@ -102,6 +102,14 @@ class LessonCommandTest {
         done("lesson start course");
         assertThat(labctl("lesson next").exitCode()).isEqualTo(ExitCodes.CHECK_FAILED);
         assertThat(done("lesson next")).contains("step 2 of 2");
+    }
+
+    @Test
+    void nextGivesTheAnswerUnlessACheckHasThoughAPageSawTheStepMetFirst() {
+        done("lesson start course");
+        done("kill turtle3");
+        done("lesson show --json");
+        assertThat(done("lesson next")).contains("Just so.", "Bring it.");
     }
 
     @Test
