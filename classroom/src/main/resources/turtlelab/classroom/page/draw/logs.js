@@ -43,9 +43,9 @@ function heading(scope, text) {
   return element("th", { scope }, text);
 }
 
-/** @param {number} index of which there is room for three digits */
+/** @param {number} index of which there is room for two digits; the title has all */
 function column(index) {
-  const short = index > 999 ? `…${String(index).slice(-2)}` : String(index);
+  const short = String(index).slice(-2);
   return element("th", { scope: "col", "aria-label": index }, short);
 }
 

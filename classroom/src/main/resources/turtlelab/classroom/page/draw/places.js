@@ -4,7 +4,7 @@
 /** @typedef {{x: number, y: number}} Point */
 
 const WIDER = 1.18;
-const MARGIN = { side: 105, top: 84, bottom: 126 };
+const MARGIN = { side: 105, top: 84, bottom: 132 };
 const LEAST = { width: 560, height: 440 };
 
 /** @param {string[]} names */

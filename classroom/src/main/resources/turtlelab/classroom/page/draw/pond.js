@@ -61,6 +61,7 @@ export class Pond {
     this.#turtles = turtles(state);
     this.#places = places(this.#turtles.map(({ name }) => name));
     set(this.#root, { viewBox: frame([...this.#places.values()]) });
+    this.#root.classList.toggle("crowded", this.#turtles.length > 5);
     const wouldBeCut = (/** @type {string[]} */ ...ends) => isCutBy(choice.trial?.deed, ends);
     this.#links.replaceChildren(...links(this.#places, state.faults, wouldBeCut));
     for (const [name, { root }] of this.#shapes) {

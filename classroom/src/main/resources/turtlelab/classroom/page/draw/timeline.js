@@ -11,7 +11,8 @@ import { changes, clockTime, set, tint } from "./pen.js";
 
 const NEAR = 60_000;
 const NARROWEST = 20_000;
-const LANES = 2;
+const LEAST_LANES = 2;
+const MOST_LANES = 6;
 /** @type {Record<string, string>} */
 const SIGNS = { election: "★", node: "•", fault: "✕", members: "±", client: "!", clock: "◔" };
 
@@ -82,15 +83,12 @@ export class Timeline {
    * @param {number} now
    */
   #bands(spans, now) {
-    const busyUntil = Array(LANES).fill(-Infinity);
-    return spans.map(({ kind, text, term, from, to }) => {
-      let lane = -1;
-      if (kind !== "reign" && kind !== "gap") {
-        lane = busyUntil.indexOf(busyUntil.find((end) => end <= from) ?? Math.min(...busyUntil));
-        busyUntil[lane] = Math.max(to, busyUntil[lane]);
-      }
-      const band = element("div", { class: `band ${kind} lane${lane + 1}`, title: text },
-        element("span", {}, text));
+    const places = lanes(spans);
+    this.#track.style.setProperty("--lanes", String(Math.max(LEAST_LANES, ...places)));
+    return spans.map(({ kind, text, term, from, to }, i) => {
+      const label = element("span", {}, text);
+      const band = element("div", { class: `band ${kind}`, title: text }, label);
+      band.style.setProperty("--lane", String(places[i]));
       const [start, end] = [Math.max(from, this.#from), Math.min(to, this.#to, now)];
       band.style.left = this.#percent(start - this.#from);
       band.style.width = this.#percent(Math.max(0, end - start));
@@ -112,6 +110,20 @@ export class Timeline {
   #percent(millis) {
     return `${((100 * millis) / (this.#to - this.#from)).toFixed(2)}%`;
   }
+}
+
+/**
+ * For each its lane: 0 for who leads, else the first that is free.
+ * @param {Span[]} spans
+ */
+function lanes(spans) {
+  const busyUntil = Array(MOST_LANES).fill(-Infinity);
+  return spans.map(({ kind, from, to }) => {
+    if (kind === "reign" || kind === "gap") return 0;
+    const lane = busyUntil.indexOf(busyUntil.find((end) => end <= from) ?? Math.min(...busyUntil));
+    busyUntil[lane] = Math.max(to, busyUntil[lane]);
+    return lane + 1;
+  });
 }
 
 /** @param {number} time */

@@ -43,10 +43,11 @@ export class TurtleShape {
         this.#term),
       shape("g", { class: "alarm", transform: "translate(42 -42)" },
         shape("circle", { r: 12 }), shape("text", { y: 6 }, "!")),
-      shape("rect", { class: "tag", x: -width / 2, y: 64, width, height: 21, rx: 7 }),
-      shape("text", { class: "name", y: 80 }, label),
-      this.#word,
-      this.#note);
+      shape("g", { class: "label" },
+        shape("rect", { class: "tag", x: -width / 2, y: 64, width, height: 21, rx: 7 }),
+        shape("text", { class: "name", y: 80 }, label),
+        this.#word,
+        this.#note));
     this.root.addEventListener("click", choose);
     this.root.addEventListener("keydown", (key) => {
       if (key.key !== "Enter" && key.key !== " ") return;
