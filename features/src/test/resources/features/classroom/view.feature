@@ -2,6 +2,30 @@
 Feature: A live picture of the real cluster
   A learner sees in her browser what the turtles do, and breaks and heals them from there.
 
+  Rule: A lesson is taken beside the picture
+
+    Scenario: A newcomer takes the first lesson
+      Given no lab is up, and the view is open in a browser
+      When she presses "Start the first lesson"
+      Then the lesson says "Not yet:"
+      When she predicts the first answer
+      And she presses "Hint"
+      Then the lesson says "Hint 1"
+      When she has step 1 solved
+      Then the lesson says "It is: it does not take it."
+      When she presses "Next"
+      And she has step 2 solved
+      And she presses "Next"
+      Then the lesson says "Step 3 of 4"
+      And the page shows 3 healthy turtles, one of which leads
+      And the page is pictured as "lesson"
+      When she has step 3 solved
+      And she presses "Next"
+      And she has step 4 solved
+      Then the lesson says "The lesson is done."
+      And the page is pictured as "lesson-done"
+      And the browser has reported nothing and asked no other host
+
   Rule: Every deed is foretold, and what follows is seen
 
     Scenario: The leader is killed by a button

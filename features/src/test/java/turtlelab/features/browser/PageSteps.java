@@ -119,18 +119,13 @@ public final class PageSteps {
         page().await("it is noted", () -> page().count("#prediction [aria-pressed=true]") == 1);
     }
 
-    @When("she has each step solved and goes on")
-    public void solvesAll() {
-        for (int step = 1; ; step++) {
-            theLessonSays("Step " + step + " of");
-            page().press("Solve");
-            page().press("Do it");
-            theLessonSays("is done.");
-            if (page().text("#unmet").contains("The lesson is done")) {
-                return;
-            }
-            page().press("Next");
-        }
+    @When("she has step {int} solved")
+    public void solves(int step) {
+        theLessonSays("Step " + step + " of");
+        page().press("Solve");
+        page().press("Do it");
+        page().await("the solution has run", PageSteps::isAnswered);
+        theLessonSays("is done.");
     }
 
     private static boolean isAnswered() {
