@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A verb with its words, which are checked here: none of them can be taken for an option.
- *
- * @throws IllegalArgumentException with a sentence, when the words do not fit the verb
+ * A verb with its words, which are checked here: none of them can be taken for an option. Words that
+ * do not fit the verb are an {@link IllegalArgumentException} with a sentence.
  */
 public record Deed(Verb verb, List<String> words) {
     public Deed {

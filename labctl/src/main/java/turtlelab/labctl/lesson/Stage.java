@@ -29,7 +29,7 @@ import turtlelab.labctl.setting.Settings;
  * ports and heap are those of the learner's lab file.
  */
 record Stage(Workbench bench, Player player, Progress progress) {
-    private static final Duration LIMIT = Duration.ofSeconds(120);
+    private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /** Raises it; no lab may stand. */
     void set(Start start) throws InterruptedException {

@@ -65,8 +65,8 @@ final class LensSource implements Source {
         while (true) {
             try {
                 return lens.answer(PATIENCE);
-            } catch (SocketTimeoutException _) { // it is paused; a new call would only queue up
-                continue;
+            } catch (SocketTimeoutException _) {
+                // It is paused; a new call would only queue up.
             }
         }
     }

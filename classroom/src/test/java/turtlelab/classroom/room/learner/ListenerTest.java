@@ -13,7 +13,8 @@ class ListenerTest {
     private void hearTwice(boolean mayReset, Notice.Kind kind, String text) {
         room.notices = List.of(new Notice(5, kind, text));
         var listener = new Listener(room.line(), learner, mayReset);
-        assertThat(listener.listen() && listener.listen()).isTrue();
+        assertThat(listener.listen()).isTrue();
+        assertThat(listener.listen()).isTrue();
     }
 
     @Test
