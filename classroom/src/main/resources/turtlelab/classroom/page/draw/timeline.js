@@ -13,6 +13,8 @@ const NEAR = 60_000;
 const NARROWEST = 20_000;
 const LEAST_LANES = 2;
 const MOST_LANES = 6;
+/** What is shorter gets no further lane, or the page would jump for it. */
+const BRIEF = 3000;
 /** @type {Record<string, string>} */
 const SIGNS = { election: "★", node: "•", fault: "✕", members: "±", client: "!", clock: "◔" };
 
@@ -83,7 +85,7 @@ export class Timeline {
    * @param {number} now
    */
   #bands(spans, now) {
-    const places = lanes(spans);
+    const places = lanes(spans, now);
     this.#track.style.setProperty("--lanes", String(Math.max(LEAST_LANES, ...places)));
     return spans.map(({ kind, text, term, from, to }, i) => {
       const label = element("span", {}, text);
@@ -115,12 +117,14 @@ export class Timeline {
 /**
  * For each its lane: 0 for who leads, else the first that is free.
  * @param {Span[]} spans
+ * @param {number} now
  */
-function lanes(spans) {
+function lanes(spans, now) {
   const busyUntil = Array(MOST_LANES).fill(-Infinity);
   return spans.map(({ kind, from, to }) => {
     if (kind === "reign" || kind === "gap") return 0;
-    const lane = busyUntil.indexOf(busyUntil.find((end) => end <= from) ?? Math.min(...busyUntil));
+    const open = busyUntil.slice(0, Math.min(to, now) - from < BRIEF ? LEAST_LANES : MOST_LANES);
+    const lane = open.indexOf(open.find((end) => end <= from) ?? Math.min(...open));
     busyUntil[lane] = Math.max(to, busyUntil[lane]);
     return lane + 1;
   });
