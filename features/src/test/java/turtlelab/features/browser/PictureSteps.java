@@ -7,7 +7,6 @@ import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.Keys;
 
@@ -32,14 +31,13 @@ public final class PictureSteps {
 
     @When("she chooses the leader")
     public void choosesTheLeader() {
-        var found = new AtomicReference<ViewPage.Leader>();
         page().await(
                         "one leads",
                         () -> {
-                            page().leader().ifPresent(found::set);
-                            return found.get() != null;
+                            var leader = page().leader();
+                            chosen = leader.orElse(chosen);
+                            return leader.isPresent();
                         });
-        chosen = found.get();
         page().choose(chosen.name());
     }
 

@@ -53,15 +53,12 @@ final class ViewedLab {
     URI startView(int port) throws IOException {
         var said = folder.resolve("view");
         view = Optional.of(start(said, "view", "--no-open", "--port", String.valueOf(port)));
-        return new FluentWait<>(said)
+        new FluentWait<>(said)
                 .withTimeout(LIMIT)
                 .pollingEvery(Duration.ofMillis(100))
                 .withMessage(() -> "labctl view says: " + read(said))
-                .until(
-                        file -> {
-                            var found = ADDRESS.matcher(read(file));
-                            return found.find() ? URI.create(found.group()) : null;
-                        });
+                .until(file -> ADDRESS.matcher(read(file)).find());
+        return URI.create(ADDRESS.matcher(read(said)).results().findFirst().orElseThrow().group());
     }
 
     void endView() throws InterruptedException {
