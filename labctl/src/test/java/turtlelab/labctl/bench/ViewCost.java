@@ -1,0 +1,94 @@
+package turtlelab.labctl.bench;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.LocalShell;
+import turtlelab.join.base.Clock;
+import turtlelab.join.tls.Tls;
+import turtlelab.labctl.bench.work.ClosedLoop;
+import turtlelab.labctl.bench.work.Connections;
+import turtlelab.labctl.bench.work.Load;
+import turtlelab.labctl.bench.work.Targets;
+import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.client.NodeClient;
+
+/** How late a running {@code labctl view} tells of a write, and what it takes of a cluster's rate. */
+final class ViewCost {
+    private static final Duration LIMIT = Duration.ofSeconds(10);
+    private static final Duration TURN = Duration.ofSeconds(2);
+    private static final int TURNS = 32;
+    private static final int WRITES = 40;
+
+    private ViewCost() {}
+
+    /** Takes the view's process ID, the URL of its events, and the members' URLs. */
+    public static void main(String[] words) throws Exception {
+        var urls = List.of(words).subList(2, words.length);
+        var keys = new LinkedBlockingQueue<Long>(1);
+        var events = URI.create(words[1]).toURL().openStream();
+        var lines = new BufferedReader(new InputStreamReader(events, UTF_8)).lines();
+        Thread.startVirtualThread(
+                () ->
+                        lines.filter(it -> it.contains("\"key\":\"late\",\"value\""))
+                                .forEach(_ -> keys.add(System.nanoTime())));
+        lateness(urls.getFirst(), keys);
+        try (var connections = Connections.open(new Targets(urls, Tls.NONE), urls.size())) {
+            rates(words[0], connections);
+        }
+    }
+
+    private static void lateness(String url, BlockingQueue<Long> keys) throws InterruptedException {
+        var node = new KeyValueClient(new NodeClient(NodeClient.transport(), url, LIMIT));
+        var late = new long[WRITES];
+        for (int i = 0; i < WRITES; i++) {
+            Clock.SYSTEM.pause(Duration.ofMillis(150));
+            var _ = node.put("late", "v" + i).found().orElseThrow();
+            long answered = System.nanoTime();
+            long told = Objects.requireNonNull(keys.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            late[i] = Duration.ofNanos(told - answered).toMillis();
+        }
+        Arrays.sort(late);
+        System.out.printf(
+                "view: a write is told after %d ms, at worst %d%n", late[WRITES / 2], late[WRITES - 1]);
+    }
+
+    /** The view stands still in half of the turns: on, off, off, on, so that a trend cancels. */
+    private static void rates(String pid, Connections connections) throws InterruptedException {
+        var _ = puts(connections, Duration.ofSeconds(45)); // compilers do their work
+        var sums = new double[2];
+        for (int turn = 0; turn < TURNS; turn++) {
+            int stands = (turn + 1) / 2 % 2;
+            signal(stands == 1 ? "-STOP" : "-CONT", pid);
+            sums[stands] += puts(connections, TURN);
+        }
+        signal("-CONT", pid);
+        System.out.printf(
+                "view: %.0f puts a second with it, %.0f without%n",
+                2 * sums[0] / TURNS, 2 * sums[1] / TURNS);
+    }
+
+    private static double puts(Connections connections, Duration length)
+            throws InterruptedException {
+        var count = new AtomicLong();
+        var _ =
+                new ClosedLoop(Load.Put.of(64), connections, LIMIT)
+                        .run(ClosedLoop.Bound.of(length), _ -> count.incrementAndGet());
+        return (double) count.get() / length.toSeconds();
+    }
+
+    private static void signal(String signal, String pid) {
+        var _ = new LocalShell(LIMIT).expect(Command.of("sh", "-c", "kill " + signal + " " + pid));
+    }
+}
