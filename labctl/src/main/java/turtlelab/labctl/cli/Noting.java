@@ -41,14 +41,7 @@ final class Noting {
         var witness = new Witness(folder, discreet(words), session.environment());
         int exit =
                 command.applyAsInt(
-                        new Session(
-                                witness.begin(session.streams()),
-                                session.terminal(),
-                                witness.environment(),
-                                session.folder(),
-                                session.drivers(),
-                                session.surroundings(),
-                                session.roster()));
+                        session.with(witness.begin(session.streams()), session.terminal()).with(witness.environment()));
         witness.end(exit, () -> folder.raised().map(it -> live(it, folder, session)));
         return exit;
     }

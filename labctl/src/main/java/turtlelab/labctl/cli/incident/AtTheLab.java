@@ -31,14 +31,7 @@ record AtTheLab(Caller caller, Session session) implements Verbs {
         environment.putAll(PATIENCE);
         folder.seat().ifPresent(it -> environment.put(Seat.VARIABLE, it.toString()));
         var session =
-                new Session(
-                        streams,
-                        streams.equals(own.streams()) ? own.terminal() : Terminal.none(),
-                        environment,
-                        folder.path().resolveSibling(""),
-                        own.drivers(),
-                        own.surroundings(),
-                        own.roster());
+                own.with(streams, streams.equals(own.streams()) ? own.terminal() : Terminal.none()).with(environment).in(folder.path().resolveSibling(""));
         return new AtTheLab(options.caller(), session);
     }
 

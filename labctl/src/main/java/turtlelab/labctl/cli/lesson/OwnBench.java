@@ -81,15 +81,9 @@ final class OwnBench implements Workbench {
         var session = options.session();
         var environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(it -> it.startsWith("ETCDCTL_"));
+        var streams = new Streams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print);
         var quiet =
-                new Session(
-                        new Streams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print),
-                        Terminal.none(),
-                        environment,
-                        where,
-                        session.drivers(),
-                        session.surroundings(),
-                        session.roster());
+                session.with(streams, Terminal.none()).with(environment).in(where);
         return new Ran(options.caller().call(quiet, words), said.toString(UTF_8));
     }
 

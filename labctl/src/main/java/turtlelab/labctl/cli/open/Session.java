@@ -38,7 +38,22 @@ public record Session(
     public Session on(Seat seat) {
         var seated = new HashMap<>(environment);
         seated.put(Seat.VARIABLE, seat.toString());
-        return new Session(streams, terminal, seated, folder, drivers, surroundings, roster);
+        return with(seated);
+    }
+
+    /** The same run with other variables. */
+    public Session with(Map<String, String> others) {
+        return new Session(streams, terminal, others, folder, drivers, surroundings, roster);
+    }
+
+    /** The same run, speaking through other streams. */
+    public Session with(Streams others, Terminal behind) {
+        return new Session(others, behind, environment, folder, drivers, surroundings, roster);
+    }
+
+    /** The same run, called in another folder. */
+    public Session in(Path other) {
+        return new Session(streams, terminal, environment, other, drivers, surroundings, roster);
     }
 
     public Optional<Seat> seat() {

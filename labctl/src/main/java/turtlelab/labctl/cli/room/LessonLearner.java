@@ -58,18 +58,8 @@ final class LessonLearner implements Learner {
 
     @Override
     public boolean reset() {
-        var own = options.session();
         var home = options.folder().path().resolveSibling("");
-        var atHome =
-                new Session(
-                        own.streams(),
-                        own.terminal(),
-                        own.environment(),
-                        home,
-                        own.drivers(),
-                        own.surroundings(),
-                        own.roster());
         var words = List.of("lesson", "reset", "--lab", home.toString());
-        return options.caller().call(atHome, words) == ExitCodes.OK;
+        return options.caller().call(options.session().in(home), words) == ExitCodes.OK;
     }
 }

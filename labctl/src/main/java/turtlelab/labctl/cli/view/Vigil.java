@@ -94,15 +94,9 @@ final class Vigil implements AutoCloseable {
         var session = options.session();
         var environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(it -> it.matches("ETCDCTL_(ENDPOINTS|API)"));
+        environment.putIfAbsent("ETCDCTL_DIAL_TIMEOUT", "5s"); // the first call loads all of gRPC
         var quiet =
-                new Session(
-                        new Streams(InputStream.nullInputStream(), print, print),
-                        Terminal.none(),
-                        environment,
-                        Objects.requireNonNull(options.folder().path().getParent()),
-                        session.drivers(),
-                        session.surroundings(),
-                        session.roster());
+                session.with(new Streams(InputStream.nullInputStream(), print, print), Terminal.none()).with(environment).in(options.folder().path().resolveSibling(""));
         return new LabHands.Ran(options.caller().call(quiet, words), said.toString(UTF_8));
     }
 
