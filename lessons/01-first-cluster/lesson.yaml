@@ -7,8 +7,8 @@ steps:
   - name: alone
     predict:
       ask: Only turtle1 runs. What does it do with a write?
-      answers: [it stores it, it stores it and tells the others later, it does not take it]
-      right: it does not take it
+      answers: [it says OK, it says OK and tells the others later, it never says OK]
+      right: it never says OK
       because: >-
         turtle1 knows that the cluster has three members. A write counts when more than half of
         them have it, and one of three is not enough. That is why the nodes of a new cluster are

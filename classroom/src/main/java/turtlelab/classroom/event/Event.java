@@ -20,8 +20,7 @@ public sealed interface Event {
     record Node(String name, Condition condition, String reason) implements Event {}
 
     /** What a node takes itself for. */
-    record Role(
-            String name, Office role, long term, Optional<String> leader, Optional<String> vote)
+    record Role(String name, Office role, long term, Optional<String> leader, Optional<String> vote)
             implements Event {}
 
     /** How long a node still waits for a leader, in milliseconds of lab time. */

@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A verb with its words, which are checked here: none of them can be taken for an option. Words that
- * do not fit the verb are an {@link IllegalArgumentException} with a sentence.
+ * A verb with its words, which are checked here: none of them can be taken for an option. Words
+ * that do not fit the verb are an {@link IllegalArgumentException} with a sentence.
  */
 public record Deed(Verb verb, List<String> words) {
     public Deed {

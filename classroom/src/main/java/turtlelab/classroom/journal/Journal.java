@@ -144,7 +144,8 @@ public final class Journal implements Feed {
 
     private Frame frame(Kind kind, List<Window.Line> lines) {
         var head = "{\"now\":" + Math.max(lastAt, wall.millis()) + ",\"events\":[";
-        var json = lines.stream().map(Window.Line::json).collect(Collectors.joining(",", head, "]}"));
+        var json =
+                lines.stream().map(Window.Line::json).collect(Collectors.joining(",", head, "]}"));
         return new Frame(epoch + "-" + window.last(), kind, json);
     }
 

@@ -78,7 +78,8 @@ class JournalTest {
 
         assertThat(whole.kind()).isEqualTo(Feed.Kind.WHOLE);
         assertThat(changes.json())
-                .contains("{\"type\":\"node\",\"at\":1000000,\"name\":\"t3\",\"condition\":\"stopped\"")
+                .contains(
+                        "{\"type\":\"node\",\"at\":1000000,\"name\":\"t3\",\"condition\":\"stopped\"")
                 .contains("t3 has stopped", "2 of 3 take part")
                 .doesNotContain("\"lab\"");
         assertThat(next(changes).kind()).isEqualTo(Feed.Kind.BEAT);
@@ -153,7 +154,10 @@ class JournalTest {
     void theNextViewGoesOnFromTheDiaryThoughItsLastLineIsCut() throws Exception {
         var file = lab.resolve("kept/view.jsonl");
         var first = journal(new Diary(file));
-        first.tell(List.of(node("t3", Condition.PAUSED), new Event.Key(1, "secret", Optional.empty(), false)));
+        first.tell(
+                List.of(
+                        node("t3", Condition.PAUSED),
+                        new Event.Key(1, "secret", Optional.empty(), false)));
         Files.writeString(file, "\n{\"type\":\"no", StandardOpenOption.APPEND);
         pass(Duration.ofMinutes(1));
 

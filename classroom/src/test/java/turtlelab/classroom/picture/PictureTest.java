@@ -48,7 +48,11 @@ class PictureTest {
 
     @Test
     void entriesOfANewLeaderReplaceThoseThatWereOnlyWritten() {
-        var picture = after(log("t1", 2, 1, 1, 2, 2, 2), log("t1", 2, 3, 3), new Event.Faults(List.of(CUT)));
+        var picture =
+                after(
+                        log("t1", 2, 1, 1, 2, 2, 2),
+                        log("t1", 2, 3, 3),
+                        new Event.Faults(List.of(CUT)));
 
         assertThat(new Screen(picture).rows().getFirst())
                 .containsExactly("t1", "2", "leader", "3", "2", "2", "1 2 (3)", "isolate");

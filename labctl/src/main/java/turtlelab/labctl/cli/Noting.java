@@ -41,7 +41,8 @@ final class Noting {
         var witness = new Witness(folder, discreet(words), session.environment());
         int exit =
                 command.applyAsInt(
-                        session.with(witness.begin(session.streams()), session.terminal()).with(witness.environment()));
+                        session.with(witness.begin(session.streams()), session.terminal())
+                                .with(witness.environment()));
         witness.end(exit, () -> folder.raised().map(it -> live(it, folder, session)));
         return exit;
     }

@@ -15,17 +15,16 @@ import turtlelab.labctl.cli.fault.FaultCommand;
 import turtlelab.labctl.cli.fault.KillCommand;
 import turtlelab.labctl.cli.fault.PauseCommand;
 import turtlelab.labctl.cli.fault.ResumeCommand;
+import turtlelab.labctl.cli.incident.IncidentCommand;
 import turtlelab.labctl.cli.install.CompletionCommand;
 import turtlelab.labctl.cli.install.InstallCommand;
 import turtlelab.labctl.cli.install.UninstallCommand;
 import turtlelab.labctl.cli.join.JoinCommand;
 import turtlelab.labctl.cli.join.QuorumCommand;
 import turtlelab.labctl.cli.join.WhatIfCommand;
-import turtlelab.labctl.cli.view.ViewCommand;
-import turtlelab.labctl.cli.time.TimeCommand;
 import turtlelab.labctl.cli.lesson.LessonCommand;
-import turtlelab.labctl.cli.incident.IncidentCommand;
 import turtlelab.labctl.cli.room.RoomCommand;
+import turtlelab.labctl.cli.time.TimeCommand;
 import turtlelab.labctl.cli.verb.AddCommand;
 import turtlelab.labctl.cli.verb.ConfigCommand;
 import turtlelab.labctl.cli.verb.DoctorCommand;
@@ -40,6 +39,7 @@ import turtlelab.labctl.cli.verb.StartCommand;
 import turtlelab.labctl.cli.verb.StatusCommand;
 import turtlelab.labctl.cli.verb.StopCommand;
 import turtlelab.labctl.cli.verb.UpCommand;
+import turtlelab.labctl.cli.view.ViewCommand;
 
 /** The verbs of labctl. */
 final class Verbs {

@@ -15,7 +15,8 @@ import turtlelab.join.quorum.Voters;
  * node, so it answers at once, also in slow motion.
  */
 record Foresight(Picture picture) {
-    private static final Set<String> CUTS = Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
+    private static final Set<String> CUTS =
+            Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
     private static final String HANDOVER = " catches up and leads in a new term. Writes wait.";
 
     /** Whether writes would go on, why, and who would take no part. */
@@ -93,7 +94,8 @@ record Foresight(Picture picture) {
         }
         long others = picture.partakers().stream().filter(it -> !it.equals(name)).count();
         return others >= voters().quorum()
-                ? "The others are a majority without %s: only its own clients would wait.".formatted(name)
+                ? "The others are a majority without %s: only its own clients would wait."
+                        .formatted(name)
                 : "The majority needs %s: every write would wait for it.".formatted(name);
     }
 

@@ -72,9 +72,7 @@ public final class LabHands implements Hands {
         }
         try {
             var words = new Wording(journal.picture(), endpoints).of(deed);
-            return UNQUEUED.contains(words.getFirst())
-                    ? run(words)
-                    : inTurn(words, despite);
+            return UNQUEUED.contains(words.getFirst()) ? run(words) : inTurn(words, despite);
         } catch (LabFailure e) {
             return new Outcome("", Ending.FAILED, String.valueOf(e.getMessage()));
         } finally {

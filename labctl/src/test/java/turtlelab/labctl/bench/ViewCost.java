@@ -24,7 +24,9 @@ import turtlelab.labctl.bench.work.Targets;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
-/** How late a running {@code labctl view} tells of a write, and what it takes of a cluster's rate. */
+/**
+ * How late a running {@code labctl view} tells of a write, and what it takes of a cluster's rate.
+ */
 final class ViewCost {
     private static final Duration LIMIT = Duration.ofSeconds(10);
     private static final Duration TURN = Duration.ofSeconds(2);
@@ -61,7 +63,8 @@ final class ViewCost {
         }
         Arrays.sort(late);
         System.out.printf(
-                "view: a write is told after %d ms, at worst %d%n", late[WRITES / 2], late[WRITES - 1]);
+                "view: a write is told after %d ms, at worst %d%n",
+                late[WRITES / 2], late[WRITES - 1]);
     }
 
     /** The view stands still in half of the turns: on, off, off, on, so that a trend cancels. */

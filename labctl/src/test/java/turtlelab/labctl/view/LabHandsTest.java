@@ -40,7 +40,9 @@ class LabHandsTest {
         journal.tell(new Event.Lab("turtled", "local", names));
         journal.tell(
                 new Event.Members(
-                        names.stream().map(it -> new Event.Member("a" + it, it, false, true)).toList()));
+                        names.stream()
+                                .map(it -> new Event.Member("a" + it, it, false, true))
+                                .toList()));
         for (var name : names) {
             var office = name.equals("t1") ? Office.LEADER : Office.FOLLOWER;
             journal.tell(new Event.Role(name, office, 2, Optional.of("t1"), Optional.empty()));

@@ -31,7 +31,9 @@ record AtTheLab(Caller caller, Session session) implements Verbs {
         environment.putAll(PATIENCE);
         folder.seat().ifPresent(it -> environment.put(Seat.VARIABLE, it.toString()));
         var session =
-                own.with(streams, streams.equals(own.streams()) ? own.terminal() : Terminal.none()).with(environment).in(folder.path().resolveSibling(""));
+                own.with(streams, streams.equals(own.streams()) ? own.terminal() : Terminal.none())
+                        .with(environment)
+                        .in(folder.path().resolveSibling(""));
         return new AtTheLab(options.caller(), session);
     }
 

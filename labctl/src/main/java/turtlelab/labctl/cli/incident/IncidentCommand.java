@@ -13,7 +13,7 @@ import turtlelab.labctl.cli.open.LabOptions;
         header = "Be on call: find and repair the hidden cause of a cluster's trouble.",
         description =
                 "Without a verb it shows the pager's message, the clock and the points so far. You"
-                    + " work with the ordinary verbs of labctl; looking costs no points.",
+                        + " work with the ordinary verbs of labctl; looking costs no points.",
         synopsisSubcommandLabel = "[VERB]",
         subcommands = {
             IncidentListCommand.class,

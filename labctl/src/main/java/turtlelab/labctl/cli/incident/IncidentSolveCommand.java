@@ -13,7 +13,7 @@ import turtlelab.labctl.cli.open.LabOptions;
         header = "Watch labctl repair the incident; that costs all points.",
         description =
                 "It types the commands that repair the incident's own cause. What you have broken"
-                    + " besides is yours to mend first.",
+                        + " besides is yours to mend first.",
         footer = {"%nExample:", "  labctl incident solve && labctl incident finish"})
 final class IncidentSolveCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();

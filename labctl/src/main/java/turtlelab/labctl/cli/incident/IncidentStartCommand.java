@@ -25,7 +25,7 @@ import turtlelab.labctl.incident.Staging;
         header = "Raise a cluster in trouble, and start the clock.",
         description =
                 "The incident gets a new lab: three turtled, as processes of this machine. A lab"
-                    + " that stands is taken down, unless it holds keys of yours.",
+                        + " that stands is taken down, unless it holds keys of yours.",
         footer = {
             "%nExamples:",
             "  labctl incident start molasses",

@@ -23,7 +23,7 @@ import turtlelab.labctl.lab.action.SpareLab;
         header = "Prove that incidents can be staged and solved.",
         description =
                 "Each is played in a spare lab, beside yours: its trouble shows, `finish` refuses,"
-                    + " the solution keeps par, `finish` accepts. Exits with 7 when one fails.",
+                        + " the solution keeps par, `finish` accepts. Exits with 7 when one fails.",
         footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia"})
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";

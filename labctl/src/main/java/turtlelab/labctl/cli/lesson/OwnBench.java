@@ -13,7 +13,6 @@ import java.util.Optional;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
@@ -82,8 +81,7 @@ final class OwnBench implements Workbench {
         var environment = new HashMap<>(session.environment());
         environment.keySet().removeIf(it -> it.startsWith("ETCDCTL_"));
         var streams = new Streams(new ByteArrayInputStream(input.getBytes(UTF_8)), print, print);
-        var quiet =
-                session.with(streams, Terminal.none()).with(environment).in(where);
+        var quiet = session.with(streams, Terminal.none()).with(environment).in(where);
         return new Ran(options.caller().call(quiet, words), said.toString(UTF_8));
     }
 

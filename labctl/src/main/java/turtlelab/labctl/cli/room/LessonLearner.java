@@ -9,7 +9,6 @@ import turtlelab.classroom.room.learner.Learner;
 import turtlelab.classroom.room.message.Message;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lesson.Desk;
 
 /** The learner of this lab, as far as a room gets to know them. */

@@ -15,7 +15,8 @@ import turtlelab.labctl.cli.open.Session;
  */
 public final class Browser implements AutoCloseable {
     private static final String FORWARD =
-            "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle Lab</title>";
+            "<!doctype html><meta http-equiv=\"refresh\" content=\"0;url=%s\"><title>Turtle"
+                    + " Lab</title>";
 
     private final Session session;
     private Optional<Path> forward = Optional.empty();
@@ -50,7 +51,10 @@ public final class Browser implements AutoCloseable {
             return Optional.of("open");
         }
         return Optional.of("xdg-open")
-                .filter(_ -> Stream.of("DISPLAY", "WAYLAND_DISPLAY").anyMatch(environment::containsKey))
+                .filter(
+                        _ ->
+                                Stream.of("DISPLAY", "WAYLAND_DISPLAY")
+                                        .anyMatch(environment::containsKey))
                 .filter(it -> Tools.lacking(environment, it).isEmpty());
     }
 

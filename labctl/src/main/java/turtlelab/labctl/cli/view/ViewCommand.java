@@ -91,8 +91,9 @@ public final class ViewCommand implements Callable<Integer> {
                 tell("Whoever has this address can break the lab. It travels in the clear.");
             }
             boolean opened = !noOpen && browser.open(server.address());
-            tell((opened ? "The page opens in your browser." : "Open this address in a browser.")
-                    + " Ctrl-C ends the view; the lab runs on.");
+            tell(
+                    (opened ? "The page opens in your browser." : "Open this address in a browser.")
+                            + " Ctrl-C ends the view; the lab runs on.");
             while (!vigil.isOver()) {
                 if (server.unread().compareTo(UNREAD) > 0) {
                     tell("Nobody has looked for an hour.");

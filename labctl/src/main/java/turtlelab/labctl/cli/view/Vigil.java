@@ -9,7 +9,6 @@ import java.time.Duration;
 import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import turtlelab.classroom.journal.Diary;
 import turtlelab.classroom.journal.Journal;
@@ -17,7 +16,6 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Streams;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lesson.LessonSource;
 import turtlelab.labctl.render.Terminal;
@@ -96,7 +94,11 @@ final class Vigil implements AutoCloseable {
         environment.keySet().removeIf(it -> it.matches("ETCDCTL_(ENDPOINTS|API)"));
         environment.putIfAbsent("ETCDCTL_DIAL_TIMEOUT", "5s"); // the first call loads all of gRPC
         var quiet =
-                session.with(new Streams(InputStream.nullInputStream(), print, print), Terminal.none()).with(environment).in(options.folder().path().resolveSibling(""));
+                session.with(
+                                new Streams(InputStream.nullInputStream(), print, print),
+                                Terminal.none())
+                        .with(environment)
+                        .in(options.folder().path().resolveSibling(""));
         return new LabHands.Ran(options.caller().call(quiet, words), said.toString(UTF_8));
     }
 

@@ -12,8 +12,8 @@ import turtlelab.labctl.client.KeyChanges;
 import turtlelab.labctl.client.NodeClient;
 
 /**
- * Follows the keys at a node that is well. When more changes than anybody can read it lets go of the
- * watch and only counts, so that a cluster under load does not work for the picture.
+ * Follows the keys at a node that is well. When more changes than anybody can read it lets go of
+ * the watch and only counts, so that a cluster under load does not work for the picture.
  */
 final class KeyWatcher implements AutoCloseable {
     static final int BACK = 10;

@@ -42,7 +42,11 @@ class ViewCommandTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"--terminal --json, choose one", "--json --port 1, choose one", "--port 70000, 65535"})
+    @CsvSource({
+        "--terminal --json, choose one",
+        "--json --port 1, choose one",
+        "--port 70000, 65535"
+    })
     void optionsThatMakeNoSenseAreRefused(String options, String cure) {
         var view = view(options);
 

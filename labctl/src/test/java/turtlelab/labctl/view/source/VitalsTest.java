@@ -78,6 +78,7 @@ class VitalsTest {
         answer(1, false);
         assertThat(told)
                 .startsWith(
-                        new Event.Role("t1", Office.LEADER, 4, Optional.of("t1"), Optional.empty()));
+                        new Event.Role(
+                                "t1", Office.LEADER, 4, Optional.of("t1"), Optional.empty()));
     }
 }
