@@ -66,6 +66,7 @@ public final class Journal implements Feed {
     /** The same for events of one look, between which there is nothing to say. */
     public synchronized void tell(List<Event> events) {
         long last = window.last();
+        var first = picture;
         for (var event : events) {
             var before = picture;
             if (before.isNews(event)) {
@@ -73,14 +74,19 @@ public final class Journal implements Feed {
                 new Narrator(before).of(event).forEach(this::note);
             }
         }
-        if (window.last() == last) {
-            return;
+        if (!picture.equals(first)) { // messages, which are most events, change no picture
+            caption();
         }
+        if (window.last() != last) {
+            notifyAll();
+        }
+    }
+
+    private void caption() {
         var caption = new Event.Caption(new Summary(picture).text());
         if (picture.isNews(caption)) {
             note(caption);
         }
-        notifyAll();
     }
 
     private void note(Event event) {

@@ -23,14 +23,14 @@ final class SightTeller {
     private final Rhythm patience = new Rhythm(250);
     private final Rhythm slowPatience = new Rhythm(100);
     private final Rhythm logs = new Rhythm(100);
-    private final Rhythm racingLogs = new Rhythm(200);
+    private final Rhythm racingLogs = new Rhythm(1000);
     private final Rhythm wholeLogs = new Rhythm(1000);
     private final NavigableMap<Long, Event.Entry> tail = new TreeMap<>();
     private Event.@Nullable Role role;
     private List<Long> marks = List.of();
     private boolean wantsLog;
 
-    /** The log grows too quickly for the eye; so the node is busy, and is asked half as often. */
+    /** The log grows too quickly for the eye; so the node is busy, and is asked less often. */
     private boolean races;
 
     /** Something that is due again and again. */
@@ -71,7 +71,7 @@ final class SightTeller {
 
     /** Until the next question. */
     Duration pause() {
-        return Duration.ofMillis(races ? 100 : 50);
+        return Duration.ofMillis(races ? 150 : 50);
     }
 
     private long lastIndex() {

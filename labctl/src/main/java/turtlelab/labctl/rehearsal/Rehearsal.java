@@ -46,6 +46,7 @@ public final class Rehearsal {
     static void play(Path folder) throws IOException, InterruptedException {
         var rehearsal = new Rehearsal(folder);
         rehearsal.type("init", "config turtle1", "help up", "certs create", "certs show");
+        rehearsal.type("view --no-open --port 0 --for 300ms");
         rehearsal.speakV3();
         rehearsal.speakHttp(folder);
     }

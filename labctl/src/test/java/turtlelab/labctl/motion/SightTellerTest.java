@@ -80,12 +80,12 @@ class SightTellerTest {
     }
 
     @Test
-    void aBusyNodeIsAskedHalfAsOftenUntilItIsCalm() {
+    void aBusyNodeIsAskedLessOftenUntilItIsCalm() {
         see(0, Sight.Office.LEADER, 1, 1, 64);
         var calm = teller.pause();
         see(100, Sight.Office.LEADER, 1, 501, 564);
-        assertThat(teller.pause()).isEqualTo(calm.multipliedBy(2));
-        see(300, Sight.Office.LEADER, 1, 565, 565);
+        assertThat(teller.pause()).isEqualTo(calm.multipliedBy(3));
+        see(1100, Sight.Office.LEADER, 1, 565, 565);
         assertThat(teller.pause()).isEqualTo(calm);
     }
 

@@ -24,7 +24,7 @@ final class KeyWatcher implements AutoCloseable {
     private static final int LARGE = 20_000;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration REST = Duration.ofSeconds(2);
+    private static final Duration REST = Duration.ofSeconds(3);
 
     private final Clock time;
     private final Consumer<Event> listener;
@@ -56,7 +56,12 @@ final class KeyWatcher implements AutoCloseable {
 
     private Duration follow(NodeClient node, Supplier<Optional<Long>> revision)
             throws InterruptedException {
-        skipTo(revision.get().orElse(told));
+        long now = revision.get().orElse(told);
+        boolean floods = told > 0 && now - told > MOST_A_SECOND * REST.toSeconds();
+        skipTo(now);
+        if (floods) { // a watch would be sent thousands of changes before it could be closed
+            return REST;
+        }
         try (var changes = new KeyChanges(node, told + 1)) {
             long allowance = MOST_A_SECOND;
             for (long since = time.nanos(); allowance > 0; ) {

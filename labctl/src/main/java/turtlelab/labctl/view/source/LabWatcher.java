@@ -20,7 +20,7 @@ import turtlelab.labctl.render.Progress;
 
 /** All who look at one lab, from when it is raised until it is down. */
 final class LabWatcher implements AutoCloseable {
-    private static final Duration FAULTS = Duration.ofMillis(100);
+    private static final Duration FAULTS = Duration.ofMillis(150);
     private static final Duration MEMBERS = Duration.ofSeconds(1);
 
     private final Journal journal;

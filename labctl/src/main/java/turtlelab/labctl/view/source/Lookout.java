@@ -12,7 +12,7 @@ import turtlelab.labctl.lab.LiveLab;
 
 /** Tells a journal what goes on in a lab's folder, where labs may come and go. */
 public final class Lookout implements AutoCloseable {
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final Duration PAUSE = Duration.ofMillis(200);
 
     private final Supplier<Optional<LiveLab>> raised;
     private final Journal journal;

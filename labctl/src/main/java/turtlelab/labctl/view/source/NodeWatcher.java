@@ -17,9 +17,10 @@ import turtlelab.labctl.lab.LiveLab;
  * entry of the log, so the picture would show itself.
  */
 final class NodeWatcher implements AutoCloseable {
-    private static final Duration OFTEN = Duration.ofMillis(100);
-    private static final Duration SELDOM = Duration.ofSeconds(1);
-    private static final Duration FIGURES = Duration.ofSeconds(2);
+    private static final Duration OFTEN = Duration.ofMillis(140);
+    private static final Duration SILENCE = Duration.ofMillis(250);
+    private static final Duration SELDOM = Duration.ofMillis(900);
+    private static final Duration FIGURES = Duration.ofSeconds(3);
 
     /** Looking for a process on another machine is dear: it gets one part in so many. */
     private static final int THRIFT = 10;
@@ -52,7 +53,7 @@ final class NodeWatcher implements AutoCloseable {
                 "silence",
                 () -> {
                     vitals.report();
-                    return OFTEN;
+                    return SILENCE;
                 });
         rounds.add(
                 "figures",
