@@ -12,7 +12,7 @@ Feature: A live picture of the real cluster
       And she presses "Hint"
       Then the lesson says "Hint 1"
       When she has step 1 solved
-      Then the lesson says "It is: it does not take it."
+      Then the lesson says "It is: it never says OK."
       When she presses "Next"
       And she has step 2 solved
       And she presses "Next"
