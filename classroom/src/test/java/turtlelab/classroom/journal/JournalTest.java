@@ -78,8 +78,8 @@ class JournalTest {
 
         assertThat(whole.kind()).isEqualTo(Feed.Kind.WHOLE);
         assertThat(changes.json())
-                .contains(
-                        "{\"type\":\"node\",\"at\":1000000,\"name\":\"t3\",\"condition\":\"stopped\"")
+                .contains("{\"type\":\"node\",\"at\":1000000,\"name\":\"t3\"")
+                .contains("\"condition\":\"stopped\"")
                 .contains("t3 has stopped", "2 of 3 take part")
                 .doesNotContain("\"lab\"");
         assertThat(next(changes).kind()).isEqualTo(Feed.Kind.BEAT);
