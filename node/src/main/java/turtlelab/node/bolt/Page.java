@@ -33,7 +33,7 @@ final class Page {
     private final ByteBuffer front;
     private final Rest rest;
 
-    /** Reads what is not at hand of a long node. */
+    /** Reads what is not at hand of a long node, into an array of just that length. */
     interface Rest {
         ByteBuffer read(long offset, int length) throws IOException;
     }
@@ -83,6 +83,9 @@ final class Page {
 
     Bytes bytes(long offset, long count) throws IOException {
         var part = part(offset, count);
+        if (!isAtHand(offset, count)) {
+            return Bytes.wrap(part.array());
+        }
         var bytes = new byte[part.remaining()];
         part.get(bytes);
         return Bytes.wrap(bytes);
@@ -90,6 +93,10 @@ final class Page {
 
     Damaged damaged(String how) {
         return new Damaged(name + " " + how);
+    }
+
+    private boolean isAtHand(long offset, long count) {
+        return offset + count <= front.limit();
     }
 
     private ByteBuffer part(long offset, long count) throws IOException {
@@ -100,7 +107,7 @@ final class Page {
             throw damaged("has an entry of " + count + " bytes");
         }
         var part =
-                offset + count <= front.limit()
+                isAtHand(offset, count)
                         ? front.slice((int) offset, (int) count)
                         : rest.read(offset, (int) count);
         return part.order(ByteOrder.LITTLE_ENDIAN);

@@ -13,6 +13,7 @@ import java.util.BitSet;
 final class Pages {
     private static final int FIRST = 2;
     private static final int AT_HAND = 64 << 10;
+    private static final int COUNT_AT = 10;
     private static final int OVERFLOW_AT = 12;
 
     /** A free list with this count or more has the true one in its first element. */
@@ -53,10 +54,12 @@ final class Pages {
             claim(id + i);
         }
         var length = (1 + more) * meta.pageSize();
+        // Long entries are read one by one anyway: having their beginnings at hand saves nothing.
+        var entries = Short.toUnsignedInt(front.getShort(COUNT_AT));
         return new Page(
                 "page " + id,
                 length,
-                more == 0 ? front : read(file, start, (int) Math.min(length, AT_HAND)),
+                more == 0 || (entries > 0 && more > entries) ? front : read(file, start, (int) Math.min(length, AT_HAND)),
                 (offset, count) -> read(file, start + offset, count));
     }
 

@@ -20,6 +20,9 @@ import turtlelab.node.storage.Table;
 public final class Restoration implements ImageSink {
     private static final Set<String> OF_MEMBERS = Set.of(MemberRecords.TABLE, Alarms.TABLE);
 
+    /** MVStore keeps a buffer of up to 4 MiB for its next commit; a larger one grows anew. */
+    private static final long COMMIT_BYTES = Math.min(HeapShares.UNCOMMITTED, 2 << 20);
+
     private final Storage storage;
     private @Nullable Table table;
     private String name = "";
@@ -45,7 +48,7 @@ public final class Restoration implements ImageSink {
             table.put(key, value);
             revision = Math.max(revision, KvTables.revisionIn(name, key, value));
         }
-        if (storage.uncommittedBytes() > HeapShares.UNCOMMITTED) {
+        if (storage.uncommittedBytes() > COMMIT_BYTES) {
             storage.commit(Mark.ORIGIN);
         }
     }

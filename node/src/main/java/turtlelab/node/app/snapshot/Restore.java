@@ -105,7 +105,9 @@ final class Restore {
             long revision;
             try (var storage = Storage.open(data.member().resolve("state.mv"))) {
                 var restoration = new Restoration(storage);
-                file.read(restoration);
+                try (var disk = new SyncAlong(storage)) {
+                    ReadAhead.run(file::read, restoration, disk::keepUp);
+                }
                 revision =
                         restoration.finish(mark, flags.skippedRevisions(), flags.markCompacted());
             }

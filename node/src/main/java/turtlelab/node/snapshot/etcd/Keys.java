@@ -69,8 +69,11 @@ final class Keys {
                     "revision " + Packed.mainOf(packed) + " has two changes in one place");
         }
         last = packed;
-        if (!value.isEmpty()) {
-            var version = new Version(packed, keyValue(packed, value));
+        if (value.isEmpty()) {
+            return;
+        }
+        var version = new Version(packed, keyValue(packed, value));
+        if (!sink.equals(ImageSink.NOBODY)) { // spares a check one copy of all data
             sink.entry(version.entryKey(), version.entryValue());
         }
     }

@@ -24,7 +24,6 @@ import turtlelab.node.storage.Unfinished;
 final class Revisions {
     private static final byte PUT = 1;
     private static final byte DELETION = 2;
-    private static final int VARLONG = 10;
     private static final int MOST_REVISIONS = 4096;
     private static final long ENOUGH_BYTES = 256 * 1024;
 
@@ -60,22 +59,25 @@ final class Revisions {
     static Bytes put(KeyValue keyValue) {
         var key = keyValue.key();
         var value = keyValue.value();
-        var buffer = ByteBuffer.allocate(1 + 4 * VARLONG + key.length() + value.length());
+        var numbers =
+                varBytes(key.length())
+                        + varBytes(keyValue.createRevision())
+                        + varBytes(keyValue.version())
+                        + varBytes(keyValue.lease());
+        var buffer = ByteBuffer.allocate(1 + numbers + key.length() + value.length());
         buffer.put(PUT);
         putVar(buffer, key.length());
         buffer.put(key.raw());
         putVar(buffer, keyValue.createRevision());
         putVar(buffer, keyValue.version());
         putVar(buffer, keyValue.lease());
-        buffer.put(value.raw());
-        return taken(buffer);
+        return Bytes.wrap(buffer.put(value.raw()).array());
     }
 
     static Bytes deletion(Bytes key) {
-        var buffer = ByteBuffer.allocate(1 + VARLONG + key.length()).put(DELETION);
+        var buffer = ByteBuffer.allocate(1 + varBytes(key.length()) + key.length()).put(DELETION);
         putVar(buffer, key.length());
-        buffer.put(key.raw());
-        return taken(buffer);
+        return Bytes.wrap(buffer.put(key.raw()).array());
     }
 
     private void append(long packed, Bytes version) {
@@ -213,8 +215,8 @@ final class Revisions {
         return Bytes.wrap(bytes);
     }
 
-    private static Bytes taken(ByteBuffer buffer) {
-        return bytes(buffer.flip(), buffer.limit());
+    private static int varBytes(long number) {
+        return Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros(number | 1), 7);
     }
 
     private static void putVar(ByteBuffer into, long number) {
