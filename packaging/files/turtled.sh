@@ -8,8 +8,11 @@ home=$(readlink -f "$0")
 home=${home%/*/*}
 # shellcheck disable=SC2034 # jvm reads it
 name=turtled
+# shellcheck source=/dev/null
+. "$home/bin/compilers"
 set -- "${TURTLE_REHEARSAL:-turtlelab.node.app.Main}" "$@"
 # shellcheck source=/dev/null
 . "$home/bin/jvm"
+# shellcheck disable=SC2086,SC2154 # words, from compilers
 exec "$home/runtime/bin/java" "-Xmx${TURTLED_HEAP:-256m}" -XX:+ExitOnOutOfMemoryError \
-    ${TURTLED_BRIEF:+-XX:TieredStopAtLevel=1} "$@"
+    $compilers "$@"

@@ -1,4 +1,4 @@
-/** The service manager that started this process, told when it serves and when it leaves. */
+/** What this process tells the system: when it serves and leaves, and which thread can wait. */
 @NullMarked
 package turtlelab.node.app.supervisor;
 

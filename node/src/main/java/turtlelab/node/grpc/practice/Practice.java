@@ -4,6 +4,9 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.MessageLite;
 import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.PutRequest;
+import io.etcd.jetcd.api.Compare;
+import io.etcd.jetcd.api.RequestOp;
+import io.etcd.jetcd.api.TxnRequest;
 import io.etcd.jetcd.api.RangeRequest;
 import io.grpc.CallOptions;
 import io.grpc.ManagedChannel;
@@ -19,12 +22,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Asks nodes a bounded number of things, many at a time: puts, and both kinds of reads. Answers are
- * not looked at; what counts is that the nodes had to give them.
+ * Asks nodes a bounded number of things, many at a time: puts, transactions and both kinds of
+ * reads. Answers are not looked at; what counts is that the nodes had to give them.
  */
 public final class Practice {
     private static final int AT_ONCE = 64;
-    private static final int KEYS = 1_000;
+    private static final int KEYS = 101;
     private static final ByteString VALUE = ByteString.copyFromUtf8("turtle..".repeat(32));
 
     private final List<ManagedChannel> channels;
@@ -67,15 +70,32 @@ public final class Practice {
             return;
         }
         var key = ByteString.copyFromUtf8("practice/" + n % KEYS);
-        switch (n % 4) {
+        switch (n % 5) {
             case 0 -> ask(n, KVGrpc.getRangeMethod(), range(key, false));
             case 1 -> ask(n, KVGrpc.getRangeMethod(), range(key, true));
-            default ->
-                    ask(
-                            n,
-                            KVGrpc.getPutMethod(),
-                            PutRequest.newBuilder().setKey(key).setValue(VALUE).build());
+            case 2 -> ask(n, KVGrpc.getTxnMethod(), txn(key));
+            default -> ask(n, KVGrpc.getPutMethod(), put(key));
         }
+    }
+
+    private static PutRequest put(ByteString key) {
+        return PutRequest.newBuilder().setKey(key).setValue(VALUE).build();
+    }
+
+    private static TxnRequest txn(ByteString key) {
+        var exists =
+                Compare.newBuilder()
+                        .setKey(key)
+                        .setTarget(Compare.CompareTarget.VERSION)
+                        .setResult(Compare.CompareResult.GREATER)
+                        .setVersion(0);
+        var write = RequestOp.newBuilder().setRequestPut(put(key));
+        return TxnRequest.newBuilder()
+                .addCompare(exists)
+                .addSuccess(RequestOp.newBuilder().setRequestRange(range(key, false)))
+                .addSuccess(write)
+                .addFailure(write)
+                .build();
     }
 
     private static RangeRequest range(ByteString key, boolean serializable) {
