@@ -51,8 +51,7 @@ public final class V3Streams {
 
     /** All streaming calls. */
     public List<StreamingRpc<?, ?>> of(Watches watches, RequestLimits limits) {
-        StreamServer<SnapshotRequest, SnapshotResponse> snapshot =
-                (caller, _) -> new SnapshotStream(replica, caller);
+        var snapshot = SnapshotStream.server(replica);
         var elections = new ElectionCalls(guard, queues);
         return List.of(
                 // The leader keeps leases alive: nothing of this copy is shown, and waiting for its

@@ -1,6 +1,7 @@
 package turtlelab.node.pressure;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static turtlelab.node.base.Eventually.eventually;
 
 import com.google.protobuf.ByteString;
@@ -219,10 +220,35 @@ final class StreamPressureTest {
                 .isEqualTo(Arrays.copyOfRange(bytes, content.length, bytes.length));
     }
 
+    @Test
+    void sixteenSnapshotsAreSentAtOnceAndTheNextHasItsTurnWhenOneEnds() throws Exception {
+        put(KEY, MEBI);
+        var stalled = new ArrayList<Stream<SnapshotRequest, ?>>();
+        for (int i = 0; i < 16; i++) {
+            var stream = new Stream<>(channel, MaintenanceGrpc.getSnapshotMethod());
+            stream.take(1);
+            stream.send(SnapshotRequest.getDefaultInstance());
+            stream.call.halfClose();
+            stream.await(1);
+            stalled.add(stream);
+        }
+        assertThatThrownBy(this::beginSnapshot).hasMessageContaining("too many requests");
+        stalled.getFirst().call.cancel("enough", null);
+        assertThat(beginSnapshot()).isPositive();
+    }
+
+    private long beginSnapshot() {
+        return MaintenanceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(60, TimeUnit.SECONDS)
+                .snapshot(SnapshotRequest.getDefaultInstance())
+                .next()
+                .getRemainingBytes();
+    }
+
     /** As etcd 3.4.23 frames it. */
     @Test
     void theGatewayTellsASnapshotInLinesThatCountDownToItsChecksum() throws Exception {
-        put(KEY, 100_000);
+        put(KEY, MEBI);
         var request =
                 HttpRequest.newBuilder(URI.create(node.url() + "/v3/maintenance/snapshot"))
                         .POST(HttpRequest.BodyPublishers.ofString("{}"))

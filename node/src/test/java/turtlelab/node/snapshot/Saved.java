@@ -25,6 +25,12 @@ public final class Saved {
     /** Also 60 keys more, and the user ada with the password secret and the role reader. */
     public static final String ETCD = "etcd-3.4.23.zip";
 
+    /**
+     * Told otherwise: put gone, put shell thin, put shell hard, del gone, compaction 3, put rented
+     * with a lease, the users root and reader, and auth enable.
+     */
+    public static final String ETCD_3_5 = "etcd-3.5.30.zip";
+
     private Saved() {}
 
     /** A snapshot at index 77. */

@@ -51,6 +51,21 @@ class SnapshotFileTest {
         assertThat(new Passwords(new SecureRandom()).isRight("secret", ada.hash())).isTrue();
     }
 
+    @Test
+    void aSnapshotOfEtcd35HasItsNumbersAndItsState() throws IOException {
+        var path = Saved.unpack(Saved.ETCD_3_5, folder);
+        try (var file = SnapshotFile.open(path, Checksum.REQUIRED)) {
+            assertThat(file.inventory())
+                    .isEqualTo(new Inventory(0xafa60069L, 6, 18, 20_480, List.of()));
+        }
+        var state = State.open(Saved.restored(path));
+
+        assertThat(state.kv().revision()).isEqualTo(6);
+        assertThat(state.kv().compactedRevision()).isEqualTo(3);
+        assertThat(state.leases().find(0x694da2b02fd27f08L)).isNotNull();
+        assertThat(state.accounts().user("reader").orElseThrow().roles()).containsExactly("shells");
+    }
+
     @ParameterizedTest
     @CsvSource({
         "'', it is empty",

@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class OptimizingCompiler {
     /** Not the lowest priority: a collection waits for this thread too, on a busy machine. */
-    static final int NICE = 10;
+    private static final int NICE = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(OptimizingCompiler.class);
     private static final Path THREADS = Path.of("/proc/self/task");

@@ -1,5 +1,7 @@
 package turtlelab.node.grpc.maintenance;
 
+import com.google.common.util.concurrent.Uninterruptibles;
+import turtlelab.node.grpc.stream.StreamServer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
@@ -26,22 +28,32 @@ import turtlelab.node.storage.ImageReader;
 public final class SnapshotStream implements Conversation<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
     private static final int PATIENCE_SECONDS = 60;
+    private static final int AT_ONCE = 16;
+    private static final int TURN_SECONDS = 5;
 
     private final Replica replica;
+    private final Semaphore turns;
     private final Caller<SnapshotResponse> caller;
     private final Semaphore woken = new Semaphore(0);
     private boolean asked;
     private volatile boolean over;
 
-    public SnapshotStream(Replica replica, Caller<SnapshotResponse> caller) {
+    private SnapshotStream(Replica replica, Semaphore turns, Caller<SnapshotResponse> caller) {
         this.replica = replica;
+        this.turns = turns;
         this.caller = caller;
+    }
+
+    /** Serves only so many at once, since each holds some pieces in memory. */
+    public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica) {
+        var turns = new Semaphore(AT_ONCE, true);
+        return (caller, _) -> new SnapshotStream(replica, turns, caller);
     }
 
     @Override
     public void request(SnapshotRequest request) {
         asked = true;
-        var _ = Thread.ofVirtual().name("snapshot-stream").start(this::run);
+        var _ = Thread.ofVirtual().name("snapshot-stream").start(this::runInTurn);
     }
 
     /** No body is an empty request too, in the gateway. */
@@ -61,6 +73,18 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
     public void closed() {
         over = true;
         woken.release();
+    }
+
+    private void runInTurn() {
+        if (!Uninterruptibles.tryAcquireUninterruptibly(turns, TURN_SECONDS, TimeUnit.SECONDS)) {
+            caller.fail(EtcdError.TOO_MANY_REQUESTS);
+            return;
+        }
+        try {
+            run();
+        } finally {
+            turns.release();
+        }
     }
 
     private void run() {
