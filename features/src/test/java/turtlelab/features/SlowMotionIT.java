@@ -1,5 +1,6 @@
 package turtlelab.features;
 
+import turtlelab.labctl.motion.Tempo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -113,7 +114,7 @@ class SlowMotionIT {
 
     @Test
     void aWriteIsCommittedByTheFirstAcceptanceThatIsLetThrough() throws Exception {
-        watch(Motion.sources(() -> lab));
+        watch(sources());
         var leader = leader();
         await(() -> seen(Event.Message.class).anyMatch(it -> it.kind().equals("heartbeat")));
         time.set(Pace.HAND);
@@ -141,7 +142,7 @@ class SlowMotionIT {
 
     @Test
     void anElectionTakesPlaceOneMessageAfterTheOtherAndTheDeadLeaderStartsAgain() throws Exception {
-        watch(Motion.sources(() -> lab).subList(0, 1)); // the lenses alone: messages need not walk
+        watch(sources().subList(0, 1)); // the lenses alone: messages need not walk
         var old = leader();
         long term = term();
         time.set(Pace.HAND);
@@ -303,5 +304,9 @@ class SlowMotionIT {
 
     private void await(BooleanSupplier condition) throws InterruptedException {
         assertThat(Deadline.in(LIMIT, lab.time()).await(GLANCE, condition)).as("in time").isTrue();
+    }
+
+    private List<Source> sources() {
+        return Motion.sources(() -> lab, new Tempo(lab.time()));
     }
 }

@@ -13,6 +13,12 @@ public record Sight(Standing standing, Timing timing, Tail log, Map<String, Stri
     /** Asks for all but the entries. */
     public static final String QUESTION = "look";
 
+    /**
+     * Asks for all, but not before there is news: while the node commits entries in the same role,
+     * it keeps the answer back for most of a second.
+     */
+    public static final String WHEN_NEWS = QUESTION + " out";
+
     /** At most so many entries are shown. */
     public static final int ENTRIES = 64;
 

@@ -21,9 +21,11 @@ final class LensSource implements Source {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Supplier<LiveLab> lab;
+    private final Tempo tempo;
 
-    LensSource(Supplier<LiveLab> lab) {
+    LensSource(Supplier<LiveLab> lab, Tempo tempo) {
         this.lab = lab;
+        this.tempo = tempo;
     }
 
     @Override
@@ -41,7 +43,7 @@ final class LensSource implements Source {
                         threads.put(node, Thread.ofVirtual().name("lens").start(work));
                     }
                 }
-                now.time().pause(ROUND);
+                tempo.pause(ROUND);
             }
         } finally {
             threads.values().forEach(Thread::interrupt);
@@ -49,15 +51,28 @@ final class LensSource implements Source {
     }
 
     /** Ends with the node's daemon; the next round finds the next one. */
-    private static void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
+    private void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
         try (var lens = new LensLine(lab, node)) {
-            while (true) {
-                lens.ask(teller.question(lab.time().nanos()));
-                teller.tell(await(lens), lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
-                lab.time().pause(teller.pause());
+            try {
+                while (true) {
+                    lens.ask(teller.question(lab.time().nanos()));
+                    teller.tell(await(lens), lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                    report(node, teller);
+                    lab.time().pause(teller.pause());
+                }
+            } finally {
+                tempo.disturbs(node.name());
             }
         } catch (IOException | InterruptedException _) {
             return;
+        }
+    }
+
+    private void report(NodeSpec node, SightTeller teller) {
+        if (teller.floods()) {
+            tempo.floods(node.name());
+        } else {
+            tempo.disturbs(node.name());
         }
     }
 

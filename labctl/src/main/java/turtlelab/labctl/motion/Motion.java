@@ -14,8 +14,10 @@ public final class Motion {
      * Nothing is opened before one of them is followed.
      *
      * @param lab gives the lab as it is now
+     * @param tempo is told how busy the nodes are
      */
-    public static List<Source> sources(Supplier<LiveLab> lab) {
-        return List.of(new LensSource(lab), new RelaySource(lab), new ClockSource(lab));
+    public static List<Source> sources(Supplier<LiveLab> lab, Tempo tempo) {
+        return List.of(
+                new LensSource(lab, tempo), new RelaySource(lab), new ClockSource(lab, tempo));
     }
 }

@@ -30,7 +30,7 @@ class SightTellerTest {
                 new Sight(
                         new Sight.Standing("a", office, term, "b", "a"),
                         new Sight.Timing(5_000_000, 9_000_000, 1, true, 0),
-                        new Sight.Tail(last, 1, 1, lines),
+                        new Sight.Tail(last, last, last, lines),
                         Map.of());
         asked.add(teller.question(Duration.ofMillis(millis).toNanos()));
         teller.tell(sight, Duration.ofMillis(millis).toNanos(), false);
@@ -87,6 +87,26 @@ class SightTellerTest {
         assertThat(teller.pause()).isEqualTo(calm.multipliedBy(3));
         see(1100, Sight.Office.LEADER, 1, 565, 565);
         assertThat(teller.pause()).isEqualTo(calm);
+    }
+
+    @Test
+    void aFloodedNodeIsAskedForNewsUntilItsRoleChanges() {
+        see(0, Sight.Office.FOLLOWER, 1, 1, 64);
+        see(100, Sight.Office.FOLLOWER, 1, 501, 564);
+        see(1100, Sight.Office.FOLLOWER, 1, 5001, 5064);
+        assertThat(teller.floods()).isTrue();
+        assertThat(teller.pause()).isZero();
+        see(1200, Sight.Office.ASKING, 1, 5501, 5564);
+        assertThat(asked).endsWith(Sight.WHEN_NEWS);
+        assertThat(teller.floods()).isFalse();
+    }
+
+    @Test
+    void aHundredWritesASecondAreNoFlood() {
+        for (int second = 0; second < 5; second++) {
+            see(second * 1000, Sight.Office.LEADER, 1, second * 100 + 1, second * 100 + 64);
+        }
+        assertThat(teller.floods()).isFalse();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package turtlelab.node.lab;
 
+import turtlelab.join.base.Clock;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -38,6 +39,10 @@ public record Lens(RaftConsensus engine, Replica replica) {
     public String answer(String question, boolean followsLab) throws IOException {
         if (question.equals(Sight.QUESTION)) {
             return Conversation.line(sight(look(0), LogPosition.ORIGIN, followsLab));
+        }
+        if (question.equals(Sight.WHEN_NEWS)) {
+            Routine.await(() -> Routine.of(engine.status()), Clock.SYSTEM);
+            return Conversation.line(sight(look(Sight.ENTRIES), LogPosition.ORIGIN, followsLab));
         }
         var words = QUESTION.matcher(question);
         if (!words.matches()) {

@@ -1,5 +1,6 @@
 package turtlelab.labctl.view.source;
 
+import turtlelab.labctl.motion.Tempo;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -24,6 +25,7 @@ final class LabWatcher implements AutoCloseable {
     private static final Duration MEMBERS = Duration.ofSeconds(1);
 
     private final Journal journal;
+    private final Tempo tempo;
     private final Map<String, NodeWatcher> nodes = new ConcurrentHashMap<>();
     private final Map<Long, String> names = new ConcurrentHashMap<>();
     private final Rounds always;
@@ -32,12 +34,13 @@ final class LabWatcher implements AutoCloseable {
     private volatile LiveLab lab;
     private boolean isRead;
 
-    LabWatcher(LiveLab lab, Journal journal) {
+    LabWatcher(LiveLab lab, Journal journal, Tempo tempo) {
+        this.tempo = tempo;
         this.lab = lab;
         this.journal = journal;
         keys = new KeyWatcher(lab.time(), journal::tell);
         forReaders = new Rounds(lab.time());
-        always = new Rounds(lab.time());
+        always = new Rounds(tempo);
         always.add("faults", this::readFaults);
         always.add("members", this::askMembers);
     }
@@ -54,7 +57,7 @@ final class LabWatcher implements AutoCloseable {
         journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), there));
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
-                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, journal::tell));
+                    node.name(), _ -> new NodeWatcher(() -> lab, node, tempo, names, journal::tell));
         }
         serveReaders();
     }
@@ -68,7 +71,7 @@ final class LabWatcher implements AutoCloseable {
             return;
         }
         if (!wasRead) {
-            Motion.sources(() -> lab).forEach(source -> forReaders.add(source, this::seen));
+            Motion.sources(() -> lab, tempo).forEach(source -> forReaders.add(source, this::seen));
         }
         if (keys.watched().flatMap(this::revision).isEmpty()) {
             lab.lab().nodes().stream()

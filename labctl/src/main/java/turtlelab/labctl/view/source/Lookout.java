@@ -1,5 +1,6 @@
 package turtlelab.labctl.view.source;
 
+import turtlelab.labctl.motion.Tempo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,7 @@ public final class Lookout implements AutoCloseable {
 
     private final Supplier<Optional<LiveLab>> raised;
     private final Journal journal;
+    private final Tempo tempo;
     private final Rounds rounds;
     private Optional<LabWatcher> watcher = Optional.empty();
 
@@ -28,7 +30,8 @@ public final class Lookout implements AutoCloseable {
             Supplier<Optional<LiveLab>> raised, Journal journal, Clock time, List<Source> beside) {
         this.raised = raised;
         this.journal = journal;
-        rounds = new Rounds(time);
+        tempo = new Tempo(time);
+        rounds = new Rounds(tempo);
         rounds.add("lab", this::look);
         beside.forEach(source -> rounds.add(source, journal::tell));
     }
@@ -44,7 +47,7 @@ public final class Lookout implements AutoCloseable {
             return PAUSE;
         }
         if (watcher.isEmpty()) {
-            watcher = Optional.of(new LabWatcher(lab.get(), journal));
+            watcher = Optional.of(new LabWatcher(lab.get(), journal, tempo));
         }
         watcher.get().follow(lab.get());
         return PAUSE;

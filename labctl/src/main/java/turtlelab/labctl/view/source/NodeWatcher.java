@@ -1,5 +1,6 @@
 package turtlelab.labctl.view.source;
 
+import turtlelab.join.base.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -39,13 +40,14 @@ final class NodeWatcher implements AutoCloseable {
     NodeWatcher(
             Supplier<LiveLab> lab,
             NodeSpec node,
+            Clock tempo,
             Map<Long, String> names,
             Consumer<List<Event>> listener) {
         this.lab = lab;
         this.node = node;
         this.names = names;
         vitals = new Vitals(node.name(), lab.get().time(), listener);
-        rounds = new Rounds(lab.get().time());
+        rounds = new Rounds(tempo);
         var failures = new FailedCalls(node.name());
         rounds.add("status", this::askStatus);
         rounds.add("process", this::findProcess);

@@ -1,0 +1,73 @@
+package turtlelab.labctl.motion;
+
+import java.time.Duration;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import turtlelab.join.base.Clock;
+
+/**
+ * The clock of all who look at a lab again and again. While a flood of writes keeps every node
+ * busy, their pauses are longer, so that the processors work for the cluster. Whatever disturbs the
+ * flood ends all those pauses at once.
+ */
+public final class Tempo implements Clock {
+    private static final int STRETCH = 6;
+    private static final Duration MOST_MORE = Duration.ofSeconds(5);
+
+    /** One cause has many effects, and they are not all there at once. */
+    private static final Duration ALERT = Duration.ofSeconds(2);
+
+    private final Clock time;
+    private final Set<String> flooded = new HashSet<>();
+    private CountDownLatch disturbance = new CountDownLatch(1);
+    private long disturbedAt;
+
+    public Tempo(Clock time) {
+        this.time = time;
+        disturbedAt = time.nanos();
+    }
+
+    @Override
+    public long nanos() {
+        return time.nanos();
+    }
+
+    @Override
+    public void pause(Duration length) throws InterruptedException {
+        var next = nextDisturbance();
+        var more = extension(length);
+        if (more.isZero()) {
+            time.pause(length);
+        } else {
+            var _ = next.await(length.plus(more).toNanos(), TimeUnit.NANOSECONDS);
+        }
+    }
+
+    /** How much longer than asked for a pause is now. */
+    synchronized Duration extension(Duration length) {
+        return flooded.isEmpty() || time.since(disturbedAt).compareTo(ALERT) < 0
+                ? Duration.ZERO
+                : Collections.min(List.of(length.multipliedBy(STRETCH - 1), MOST_MORE));
+    }
+
+    /** This node commits a flood of writes, and does nothing else. */
+    synchronized void floods(String node) {
+        flooded.add(node);
+    }
+
+    /** This node is calm, has changed its role, or is gone. */
+    synchronized void disturbs(String node) {
+        flooded.remove(node);
+        disturbedAt = time.nanos();
+        disturbance.countDown();
+        disturbance = new CountDownLatch(1);
+    }
+
+    private synchronized CountDownLatch nextDisturbance() {
+        return disturbance;
+    }
+}

@@ -1,0 +1,43 @@
+package turtlelab.node.lab;
+
+import java.io.InterruptedIOException;
+import java.time.Duration;
+import java.util.function.Supplier;
+import turtlelab.join.base.Clock;
+import turtlelab.node.base.MemberId;
+import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.Status;
+
+/** Where a node stands in its work. That it commits more of the same is no news to its lab. */
+record Routine(Role role, long term, MemberId leader, long commit) {
+    private static final Duration STEP = Duration.ofMillis(80);
+    private static final int STEPS = 8;
+
+    static Routine of(Status status) {
+        return new Routine(status.role(), status.term(), status.leader(), status.commitIndex());
+    }
+
+    /** Returns when the node's role changes or its commits stop, and else after 640 ms. */
+    static void await(Supplier<Routine> node, Clock time) throws InterruptedIOException {
+        var before = node.get();
+        for (int i = 0; i < STEPS; i++) {
+            try {
+                time.pause(STEP);
+            } catch (InterruptedException _) {
+                throw new InterruptedIOException("interrupted");
+            }
+            var now = node.get();
+            if (!now.goesOnFrom(before)) {
+                return;
+            }
+            before = now;
+        }
+    }
+
+    private boolean goesOnFrom(Routine before) {
+        return role == before.role
+                && term == before.term
+                && leader.equals(before.leader)
+                && commit > before.commit;
+    }
+}
