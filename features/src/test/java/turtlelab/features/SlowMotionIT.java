@@ -1,6 +1,5 @@
 package turtlelab.features;
 
-import turtlelab.labctl.motion.Tempo;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.net.URI;
@@ -51,6 +50,7 @@ import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.motion.Motion;
+import turtlelab.labctl.motion.Tempo;
 import turtlelab.labctl.motion.Timekeeper;
 import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.render.Progress;

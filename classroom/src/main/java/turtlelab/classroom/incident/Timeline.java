@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.join.base.Printable;
 
 /** What happened in a shift, in order. */
 public record Timeline(Account account) {
@@ -49,7 +50,7 @@ public record Timeline(Account account) {
     }
 
     private static Moment of(Step step, boolean isFirstSight) {
-        var typed = String.join(" ", step.words()).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        var typed = Printable.line(String.join(" ", step.words()));
         var shown =
                 typed.length() > LONGEST_COMMAND
                         ? typed.substring(0, LONGEST_COMMAND) + "…"

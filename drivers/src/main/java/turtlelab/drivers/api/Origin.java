@@ -6,9 +6,9 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import turtlelab.join.base.WholeFile;
 
 /**
  * Where a lab's state folder was when its nodes got their settings, which name it: another place
@@ -76,12 +76,6 @@ public record Origin(Path then, Path now) {
     }
 
     private void settle(Path conf) {
-        var fresh = conf.resolveSibling(SETTINGS + ".new");
-        try {
-            Files.writeString(fresh, read(conf).replace(then + "/", now + "/"));
-            Files.move(fresh, conf, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        WholeFile.write(conf, read(conf).replace(then + "/", now + "/"));
     }
 }

@@ -1,15 +1,13 @@
 package turtlelab.drivers.exec;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.join.base.Streams;
+import turtlelab.join.base.WholeFile;
 
 /** Runs commands on this very machine. Safe for use by many threads. */
 public final class LocalShell implements Shell {
@@ -87,13 +85,7 @@ public final class LocalShell implements Shell {
 
     @Override
     public void write(Path file, String text) {
-        try {
-            var fresh = file.resolveSibling(file.getFileName() + ".new");
-            Files.writeString(fresh, text);
-            Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        WholeFile.write(file, text);
     }
 
     private static ProcessBuilder builder(Command command) {

@@ -9,7 +9,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
@@ -29,6 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.join.base.WholeFile;
 
 /** Files of certificates, keys and revocations. Whatever is wrong is an {@link UnusableFile}. */
 public final class Pem {
@@ -193,13 +193,7 @@ public final class Pem {
         try {
             var folder = Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-            var fresh = Files.createTempFile(folder, ".", ".new");
-            try {
-                Files.writeString(fresh, text);
-                Files.move(fresh, file, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(fresh);
-            }
+            WholeFile.writePrivately(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
+import turtlelab.join.base.Printable;
 
 /** A failed handshake in one sentence: in Go's words where it has some, and with the cure. */
 public final class TlsTrouble {
@@ -23,7 +24,7 @@ public final class TlsTrouble {
                         .toList();
         return messageOf(Trust.Refused.class, causes)
                 .or(() -> messageOf(SSLException.class, causes).map(TlsTrouble::words))
-                .map(it -> it.replaceAll("\\p{Cc}", "?")); // certificates are others' text
+                .map(Printable::line); // certificates are others' text
     }
 
     private static Optional<String> messageOf(Class<?> kind, List<Throwable> causes) {

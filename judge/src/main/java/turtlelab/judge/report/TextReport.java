@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
+import turtlelab.join.base.Printable;
 import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;
@@ -26,9 +27,7 @@ public final class TextReport {
     public static List<String> of(Verdict verdict, int width) {
         var report = new TextReport(verdict, width);
         report.write();
-        return report.lines.stream()
-                .map(it -> it.replaceAll("\\p{Cc}", "?").stripTrailing())
-                .toList();
+        return report.lines.stream().map(it -> Printable.line(it).stripTrailing()).toList();
     }
 
     private void write() {

@@ -6,13 +6,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabFailure;
+import turtlelab.join.base.WholeFile;
 import turtlelab.labctl.fault.kind.Climate;
 import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.Lodge;
@@ -105,12 +105,7 @@ public final class Book {
 
     private static void store(Path to, Object value) {
         try {
-            Files.move(
-                    Files.write(
-                            to.resolveSibling(to.getFileName() + ".new"),
-                            JSON.writeValueAsBytes(value)),
-                    to,
-                    StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.write(to, JSON.writeValueAsString(value));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

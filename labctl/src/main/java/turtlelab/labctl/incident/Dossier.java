@@ -11,6 +11,7 @@ import turtlelab.classroom.incident.Account;
 import turtlelab.classroom.incident.Shift;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.Tree;
+import turtlelab.join.base.WholeFile;
 import turtlelab.labctl.incident.shop.Perch;
 import turtlelab.labctl.incident.shop.Slip;
 import turtlelab.labctl.lab.LabFolder;
@@ -82,7 +83,7 @@ public final class Dossier {
     }
 
     void save(Shift shift) {
-        Slip.write(file(), text(shift));
+        WholeFile.write(file(), text(shift));
     }
 
     void close(Account account) throws InterruptedException {

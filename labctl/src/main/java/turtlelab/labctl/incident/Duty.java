@@ -11,6 +11,7 @@ import turtlelab.classroom.incident.Outage;
 import turtlelab.classroom.incident.Shift;
 import turtlelab.classroom.incident.Step;
 import turtlelab.join.base.Deadline;
+import turtlelab.join.base.Printable;
 import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.incident.plot.Plot;
 import turtlelab.labctl.incident.plot.Scene;
@@ -95,7 +96,7 @@ public final class Duty {
     }
 
     private static String printable(String text) {
-        return text.substring(0, Math.min(text.length(), 40)).replaceAll("[\\p{Cc}\\p{Cf}]", "?");
+        return Printable.line(text.substring(0, Math.min(text.length(), 40)));
     }
 
     /** Takes one more hint, if there is one; returns all that were taken. */

@@ -6,11 +6,11 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.Tree;
+import turtlelab.join.base.WholeFile;
 
 /**
  * The folder {@code .lab} beside {@code lab.yaml}: what labctl made is there or recorded there, and
@@ -89,9 +89,8 @@ public final class LabFolder {
     public void record(Lab lab) {
         try {
             Files.createDirectories(path);
-            var fresh = path.resolve("lab.json.new");
-            JSON.writerWithDefaultPrettyPrinter().writeValue(fresh.toFile(), lab);
-            Files.move(fresh, record(), StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.write(
+                    record(), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(lab));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

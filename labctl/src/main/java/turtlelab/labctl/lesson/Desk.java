@@ -11,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -20,6 +19,7 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.format.Draft;
 import turtlelab.classroom.lesson.progress.Progress;
 import turtlelab.drivers.exec.Tree;
+import turtlelab.join.base.WholeFile;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
@@ -154,11 +154,7 @@ public final class Desk {
 
     private void write(String name, String text) {
         try {
-            var fresh = Files.createTempFile(Files.createDirectories(path), name, ".new");
-            Files.move(
-                    Files.writeString(fresh, text),
-                    path.resolve(name),
-                    StandardCopyOption.ATOMIC_MOVE);
+            WholeFile.writePrivately(Files.createDirectories(path).resolve(name), text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

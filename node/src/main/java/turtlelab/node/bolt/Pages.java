@@ -59,7 +59,9 @@ final class Pages {
         return new Page(
                 "page " + id,
                 length,
-                more == 0 || (entries > 0 && more > entries) ? front : read(file, start, (int) Math.min(length, AT_HAND)),
+                more == 0 || (entries > 0 && more > entries)
+                        ? front
+                        : read(file, start, (int) Math.min(length, AT_HAND)),
                 (offset, count) -> read(file, start + offset, count));
     }
 

@@ -4,8 +4,6 @@ import com.google.protobuf.Message;
 import io.etcd.jetcd.api.ElectionGrpc;
 import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
-import io.etcd.jetcd.api.SnapshotRequest;
-import io.etcd.jetcd.api.SnapshotResponse;
 import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.MethodDescriptor;

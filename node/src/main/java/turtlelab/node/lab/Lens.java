@@ -1,6 +1,5 @@
 package turtlelab.node.lab;
 
-import turtlelab.join.base.Clock;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +8,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
+import turtlelab.join.base.Clock;
 import turtlelab.join.hardship.Conversation;
 import turtlelab.join.hardship.Reception;
 import turtlelab.join.motion.Sight;

@@ -6,24 +6,20 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import turtlelab.join.base.Json;
+import turtlelab.join.base.WholeFile;
 
 /** Records as JSON lines, in a file that only its owner reads and that changes in one step. */
 public record PrivateFile(Path path) {
     /** Puts these in the place of what was there. */
     public void write(List<?> records) {
         try {
-            var folder = Files.createDirectories(path.toAbsolutePath().resolveSibling(""));
-            var fresh = Files.createTempFile(folder, "fresh", ""); // for the owner alone
-            try {
-                Files.write(fresh, records.stream().map(Json::write).toList());
-                Files.move(fresh, path, StandardCopyOption.ATOMIC_MOVE);
-            } finally {
-                Files.deleteIfExists(fresh);
-            }
+            Files.createDirectories(path.toAbsolutePath().resolveSibling(""));
+            var lines = records.stream().map(it -> Json.write(it) + "\n");
+            WholeFile.writePrivately(path, lines.collect(Collectors.joining()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -1,17 +1,10 @@
 package turtlelab.classroom.room.message;
 
-import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import turtlelab.classroom.web.Refusal;
+import turtlelab.join.base.Printable;
 
 /** What people type into a room: bounded when it comes in, harmless where it is shown. */
 public final class Words {
-    /** Controls, marks of direction and the like. Joiners stay, which some scripts need. */
-    private static final Pattern UNSEEN =
-            Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\x{200c}\\x{200d}]]");
-
     private Words() {}
 
     /**
@@ -32,12 +25,6 @@ public final class Words {
 
     /** One line that cannot steer a terminal or turn its neighbours round. */
     public static String visible(String text) {
-        return UNSEEN.matcher(text).replaceAll(it -> Matcher.quoteReplacement(spelt(it.group())));
-    }
-
-    private static String spelt(String unseen) {
-        return unseen.chars()
-                .mapToObj(it -> String.format(Locale.ROOT, "\\u%04x", it))
-                .collect(Collectors.joining());
+        return Printable.spelt(text);
     }
 }

@@ -51,7 +51,7 @@ export class SlowMotion {
     for (const { rate, made } of this.#rates) {
       set(made, { "aria-pressed": rate === clock.rate, "aria-disabled": !clock.changeable });
     }
-    write(byId("remark"), clock.remark ?? "");
+    write(byId("remark"), (clock.remark ?? "").replaceAll("`", ""));
     write(byId("go-on"), clock.rate === 0 ? "Let time go on" : "Go on to the next event");
     byId("speed").classList.toggle("usual", clock.rate === 1 && clock.changeable);
     byId("go-on").hidden = clock.rate === 1;

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.join.base.Printable;
 import turtlelab.join.tls.Holder;
 import turtlelab.labctl.cert.Inspection;
 import turtlelab.labctl.cli.open.ExitCodes;
@@ -66,7 +67,7 @@ final class CertsShowCommand implements Callable<Integer> {
     private static String whom(Holder holder) {
         var whom =
                 holder.hosts().isEmpty() ? holder.commonName() : String.join(" ", holder.hosts());
-        return whom.isEmpty() ? "no user" : whom.replaceAll("\\p{Cc}", "?");
+        return whom.isEmpty() ? "no user" : Printable.line(whom);
     }
 
     private static String json(List<Inspection> inspections) {

@@ -2,6 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import java.util.Optional;
 import turtlelab.classroom.event.Event;
+import turtlelab.join.base.Printable;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lesson.Sitting;
 
@@ -98,7 +99,7 @@ record Board(Session session) {
 
     /** What the teacher has written, as one harmless line. */
     void notice(String text) {
-        say("Your teacher says: ", text.replaceAll("[\\p{Cc}\\p{Cf}]", " "));
+        say("Your teacher says: ", Printable.line(text, " "));
         line("");
     }
 

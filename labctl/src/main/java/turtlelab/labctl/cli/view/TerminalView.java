@@ -10,7 +10,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.Event;
@@ -18,6 +17,7 @@ import turtlelab.classroom.event.EventJson;
 import turtlelab.classroom.event.Seen;
 import turtlelab.classroom.journal.Journal;
 import turtlelab.classroom.picture.Screen;
+import turtlelab.join.base.Printable;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.render.Table;
 import turtlelab.labctl.render.Terminal;
@@ -99,9 +99,7 @@ final class TerminalView {
 
     /** A key must not steer the terminal. */
     static String visible(String text) {
-        return Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Zl}\\p{Zp}]")
-                .matcher(text)
-                .replaceAll(it -> "\\\\u%04x".formatted(it.group().codePointAt(0)));
+        return Printable.spelt(text);
     }
 
     private static String fitted(String line, int width) {

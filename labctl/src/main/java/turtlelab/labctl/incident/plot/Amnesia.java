@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.Tree;
+import turtlelab.join.base.WholeFile;
 import turtlelab.labctl.fault.Kill;
 import turtlelab.labctl.fault.Pause;
 import turtlelab.labctl.incident.shop.Slip;
@@ -18,7 +19,7 @@ final class Amnesia implements Plot {
         var lab = scene.lab();
         var node = scene.node();
         stage.await("a member's ID", () -> id(scene).isPresent());
-        Slip.write(scene.books().resolve(FORGETFUL), id(scene).orElse(""));
+        WholeFile.write(scene.books().resolve(FORGETFUL), id(scene).orElse(""));
         var files = lab.driver().place(node).data().resolve("member");
         var older = files.resolveSibling("older");
         var shell = lab.driver().shell(node);

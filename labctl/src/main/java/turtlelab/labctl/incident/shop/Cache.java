@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import turtlelab.join.base.WholeFile;
 import turtlelab.labctl.client.KeyChanges;
 
 /**
@@ -92,6 +93,6 @@ public final class Cache {
     }
 
     private void remember(Memory memory) {
-        Slip.write(file, memory.revision() + " " + memory.restarted() + " " + memory.price());
+        WholeFile.write(file, memory.revision() + " " + memory.restarted() + " " + memory.price());
     }
 }

@@ -11,6 +11,7 @@ import turtlelab.drivers.exec.Tree;
 import turtlelab.drivers.local.Detached;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
+import turtlelab.join.base.WholeFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.lab.background.OwnJava;
@@ -72,7 +73,7 @@ public final class Perch {
     }
 
     void announce() {
-        Slip.write(awake(), "");
+        WholeFile.write(awake(), "");
     }
 
     private Path awake() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.local.LocalDriver;
+import turtlelab.join.base.Printable;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 
@@ -42,7 +43,7 @@ public record Card(String state, String driver, String engine, List<String> endp
     }
 
     private static String printable(String text) {
-        return text.replaceAll("\\p{Cc}", "?");
+        return Printable.line(text);
     }
 
     public LabFolder folder() {

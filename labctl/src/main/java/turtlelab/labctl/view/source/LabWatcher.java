@@ -1,6 +1,5 @@
 package turtlelab.labctl.view.source;
 
-import turtlelab.labctl.motion.Tempo;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -17,6 +16,7 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Membership;
 import turtlelab.labctl.motion.Motion;
+import turtlelab.labctl.motion.Tempo;
 import turtlelab.labctl.render.Progress;
 
 /** All who look at one lab, from when it is raised until it is down. */
@@ -57,7 +57,8 @@ final class LabWatcher implements AutoCloseable {
         journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), there));
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
-                    node.name(), _ -> new NodeWatcher(() -> lab, node, tempo, names, journal::tell));
+                    node.name(),
+                    _ -> new NodeWatcher(() -> lab, node, tempo, names, journal::tell));
         }
         serveReaders();
     }

@@ -1,6 +1,5 @@
 package turtlelab.labctl.view.source;
 
-import turtlelab.labctl.motion.Tempo;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -10,6 +9,7 @@ import turtlelab.classroom.event.Source;
 import turtlelab.classroom.journal.Journal;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.motion.Tempo;
 
 /** Tells a journal what goes on in a lab's folder, where labs may come and go. */
 public final class Lookout implements AutoCloseable {

@@ -1,6 +1,5 @@
 package turtlelab.labctl.view.source;
 
-import turtlelab.join.base.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import java.util.function.Supplier;
 import turtlelab.classroom.event.Event;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
+import turtlelab.join.base.Clock;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 

@@ -1,7 +1,6 @@
 package turtlelab.node.grpc.maintenance;
 
 import com.google.common.util.concurrent.Uninterruptibles;
-import turtlelab.node.grpc.stream.StreamServer;
 import com.google.protobuf.UnsafeByteOperations;
 import io.etcd.jetcd.api.SnapshotRequest;
 import io.etcd.jetcd.api.SnapshotResponse;
@@ -15,6 +14,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.Caller;
 import turtlelab.node.grpc.stream.Conversation;
+import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.snapshot.SnapshotExport;
 import turtlelab.node.storage.ImageReader;

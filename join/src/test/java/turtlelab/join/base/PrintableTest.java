@@ -1,0 +1,21 @@
+package turtlelab.join.base;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PrintableTest {
+    @ParameterizedTest
+    @ValueSource(ints = {0x1b, 0x0a, 0x9b, 0x202e, 0x2028, 0xd800})
+    void whatATerminalWouldObeyBecomesAQuestionMark(int point) {
+        assertThat(Printable.line("a" + Character.toString(point) + "b")).isEqualTo("a?b");
+    }
+
+    @Test
+    void lettersOfAnyScriptAndJoinedEmojiStay() {
+        var text = "Schildkröte 亀 🐢" + Character.toString(0x200d) + "🐢";
+        assertThat(Printable.line(text)).isEqualTo(text);
+    }
+}
