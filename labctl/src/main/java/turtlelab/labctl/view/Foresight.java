@@ -18,6 +18,8 @@ record Foresight(Picture picture) {
     private static final Set<String> CUTS =
             Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
     private static final String HANDOVER = " catches up and leads in a new term. Writes wait.";
+    private static final String RESET =
+            "The lesson begins again at step 1, with a new lab. The keys of this one are lost.";
 
     /** Whether writes would go on, why, and who would take no part. */
     record Prospect(boolean safe, String sentence, List<String> without) {}
@@ -30,12 +32,14 @@ record Foresight(Picture picture) {
             case CUT -> cutting(name, said.getLast());
             case REMOVE -> removing(name);
             case ADD -> told(QuorumGuard.addLearner(voters(), learners()), "", List.of());
-            case START, RESUME -> harmless(name + " comes back with what it has, and catches up.");
+            case START, RESUME -> harmless(returning(name));
             case SLOW -> harmless(slowing(name));
             case LEAD -> harmless(name + (leads(name) ? " leads already." : HANDOVER));
             case HEAL, HEAL_ALL -> harmless("Who was left behind catches up with the leader.");
             case PUT -> asking("It counts once a majority has it on disk.", name);
             case GET -> asking("It is answered once a majority has confirmed the leader.", name);
+            case LESSON_SOLVE -> harmless("The commands that solve this step are run for you.");
+            case LESSON_RESET -> new Prospect(false, RESET, List.of());
             default -> harmless("");
         };
     }
@@ -86,6 +90,14 @@ record Foresight(Picture picture) {
                         .filter(to -> !cuts.contains(new Event.Link(from, to)))
                         .filter(to -> !cuts.contains(new Event.Link(to, from)))
                         .count();
+    }
+
+    /** One that is no member may also be a newcomer, which joins when it starts. */
+    private String returning(String name) {
+        return picture.members().isEmpty() || picture.member(name).isPresent()
+                ? name + " comes back with what it has, and catches up."
+                : "%s is no member. If it was removed, only `labctl replace %s` brings it back."
+                        .formatted(name, name);
     }
 
     private String slowing(String name) {

@@ -17,6 +17,7 @@ import turtlelab.drivers.exec.LabFailure;
 /** Does deeds by the very commands that it shows for them. */
 public final class LabHands implements Hands {
     private static final int REFUSED = 2;
+    private static final int UNMET = 7;
     private static final int AT_ONCE = 8;
     private static final Duration TURN = Duration.ofSeconds(20);
 
@@ -99,7 +100,20 @@ public final class LabHands implements Hands {
 
     private Outcome run(List<String> words) {
         var ran = verbs.run(words);
-        return new Outcome(Wording.typed(words), ending(words, ran), ran.said().strip());
+        return new Outcome(Wording.typed(words), ending(words, ran), told(words, ran));
+    }
+
+    /** What it has printed, unless that is nothing, or what the lesson on the page says already. */
+    private static String told(List<String> words, Ran ran) {
+        var said = ran.said().strip();
+        if (ran.exitCode() == 0 && said.isEmpty() && words.contains("get")) {
+            return "There is no such key.";
+        }
+        return switch (ran.exitCode() == UNMET ? String.join(" ", words) : "") {
+            case "lesson check" -> "This step is not done yet.";
+            case "lesson next" -> "This step is not done yet. To skip it, press Next again.";
+            default -> said;
+        };
     }
 
     /** Only a fault can be forced: whatever else is refused has simply failed. */

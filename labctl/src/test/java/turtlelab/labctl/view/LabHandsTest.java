@@ -82,6 +82,43 @@ class LabHandsTest {
     }
 
     @Test
+    void aRemovedTurtleIsNotPromisedToComeBack() {
+        journal.tell(new Event.Members(List.of(new Event.Member("at1", "t1", false, true))));
+
+        assertThat(whatIf(Verb.START, "t2").sentence()).contains("no member", "labctl replace t2");
+        assertThat(whatIf(Verb.START, "t1").sentence()).contains("comes back");
+    }
+
+    @Test
+    void aResetWarnsOfWhatIsLostAndASolutionSaysWhatItDoes() {
+        assertThat(whatIf(Verb.LESSON_RESET).safe()).isFalse();
+        assertThat(whatIf(Verb.LESSON_RESET).sentence()).contains("step 1", "lost");
+        assertThat(whatIf(Verb.LESSON_SOLVE).sentence()).contains("this step");
+    }
+
+    @Test
+    void aGetThatFindsNothingSaysSo() throws InterruptedException {
+        assertThat(told(0, "", Verb.GET, "t1", "k")).isEqualTo("There is no such key.");
+        assertThat(told(0, "k\nv\n", Verb.GET, "t1", "k")).isEqualTo("k\nv");
+    }
+
+    @Test
+    void anUnmetStepIsNotToldAgainBelowTheLesson() throws InterruptedException {
+        var printed = "Your teacher says: Lunch\nfirst-cluster, step 1 of 4: alone. Not yet: …";
+
+        assertThat(told(7, printed, Verb.LESSON_CHECK)).isEqualTo("This step is not done yet.");
+        assertThat(told(7, printed, Verb.LESSON_NEXT)).endsWith("press Next again.");
+        assertThat(told(2, "no lesson", Verb.LESSON_CHECK)).isEqualTo("no lesson");
+    }
+
+    private String told(int exitCode, String printed, Verb verb, String... words)
+            throws InterruptedException {
+        return new LabHands(journal, name -> name, _ -> new LabHands.Ran(exitCode, printed))
+                .perform(new Deed(verb, List.of(words)), Optional.empty())
+                .said();
+    }
+
+    @Test
     void aKeyIsNeverTakenForAnOptionNorForWordsOfAShell() {
         assertThat(whatIf(Verb.PUT, "t2", "--seat", "a; b").command())
                 .isEqualTo("labctl ctl --endpoints http://t2 put -- --seat 'a; b'");
