@@ -8,6 +8,8 @@ Feature: A live picture of the real cluster
       Given no lab is up, and the view is open in a browser
       When she presses "Start the first lesson"
       Then the lesson says "Not yet:"
+      When she presses "Check"
+      Then the lesson says "This step is not done yet."
       When she predicts the first answer
       And she presses "Hint"
       Then the lesson says "Hint 1"
@@ -24,6 +26,9 @@ Feature: A live picture of the real cluster
       And she has step 4 solved
       Then the lesson says "The lesson is done."
       And the page is pictured as "lesson-done"
+      When she resets the lesson, warned that "The keys of this one are lost."
+      Then the lesson says "Step 1 of 4"
+      And the page shows 3 stopped turtles
       And the browser has reported nothing and asked no other host
 
   Rule: Every deed is foretold, and what follows is seen
@@ -31,7 +36,9 @@ Feature: A live picture of the real cluster
     Scenario: The leader is killed by a button
       Given a lab of 5 turtles is shown in a browser
       When she puts "greeting" = "hello" at the leader
-      And she chooses the leader
+      Then a get of "greeting" answers "greeting hello"
+      And a get of "farewell" answers "There is no such key."
+      When she chooses the leader
       And she presses "Kill"
       Then she is told what would happen, beside "labctl kill" and its name
       And the page is pictured as "what-if"
@@ -57,19 +64,38 @@ Feature: A live picture of the real cluster
       Then 0 links are shown as cut
       And the page shows 5 healthy turtles, one of which leads
 
+    Scenario: A follower is hindered, healed and made the leader
+      Given a lab of 5 turtles is shown in a browser
+      When she chooses a follower
+      Then "Pause" makes it "paused"
+      And "Resume" makes it "healthy"
+      When she has "Slow" done
+      Then 4 links are shown as slow
+      When she cuts it from one other turtle
+      Then 1 link is shown as cut
+      When she has "Heal all" done
+      Then 0 links are shown as cut
+      And 0 links are shown as slow
+      And "Lead" makes it the leader
+      And the page shows 5 healthy turtles, one of which leads
+      And the browser has reported nothing and asked no other host
+
   Rule: Time can stand, and go on message by message
 
     Scenario: An election is followed by hand
       Given a lab of 5 turtles is shown in a browser
       When she chooses the leader
       And she lets time go by hand
-      And she presses "Kill" and confirms
+      Then a message that she loses is held no more
+      When she presses "Kill" and confirms
       Then the old leader is shown as stopped, and its log as not known
       When she lets one message after the other go until a vote is granted
       Then a candidate is shown, and messages wait on the links
       And the page is pictured as "election"
       When she lets one message after the other go until another turtle leads
-      And she presses "Full"
+      Then the pace "1/100" makes time run at "a hundredth"
+      And the pace "1/10" makes time run at "a tenth"
+      When she presses "Full"
       And she presses "Start" and confirms
       Then the page shows 5 healthy turtles, one of which leads
       And the browser has reported nothing and asked no other host
@@ -102,3 +128,24 @@ Feature: A live picture of the real cluster
       Then the page is live again by itself
       And the latest keys show "meanwhile much"
       And the page shows 5 healthy turtles, one of which leads
+
+  Rule: Turtles and learners come and go
+
+    @uses-up-its-lab
+    Scenario: A turtle is replaced, and a teacher answers a question
+      Given a lab of 5 turtles is shown in a browser
+      When she chooses a follower
+      Then "Remove" makes it "no member"
+      And the page shows 4 healthy turtles, one of which leads
+      When she has "Add a turtle" done
+      Then the page shows 5 healthy turtles, one of which leads
+      And the browser has reported nothing and asked no other host
+      When a teacher opens a room and its page
+      And "Ada <b>" joins as the page says, and asks "Where is the first turtle?"
+      Then the seats show "Ada <b>"
+      And the seats show "Where is the first turtle?"
+      And the page is pictured as "room"
+      When the teacher answers "Count the voters."
+      Then no hand is up
+      When the teacher dismisses the seat
+      Then the seats show "dismissed by the teacher"

@@ -25,7 +25,7 @@ public final class BrowserHooks {
         }
     }
 
-    /** A scenario that passes leaves its lab whole. */
+    /** A scenario that passes leaves its lab whole, unless a tag says otherwise. */
     @After("@in-a-browser")
     public void whatHasFailedMakesRoom(Scenario scenario) throws IOException, InterruptedException {
         if (scenario.isFailed()) {
@@ -38,6 +38,12 @@ public final class BrowserHooks {
                 Classroom.clear();
             }
         }
+    }
+
+    /** After the picture of a failure: hooks of a lower order come later. */
+    @After(value = "@uses-up-its-lab", order = 1)
+    public void whatIsUsedUpMakesRoom() throws IOException, InterruptedException {
+        Classroom.clear();
     }
 
     @AfterAll

@@ -41,7 +41,7 @@ final class Classroom {
         present = null;
         if (ending != null) {
             try (var _ = ending.chromium) {
-                ending.lab.endView();
+                ending.lab.endPages();
             } finally {
                 ending.lab.type("down");
             }

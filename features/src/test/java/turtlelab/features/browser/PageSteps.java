@@ -81,7 +81,7 @@ public final class PageSteps {
 
     @When("labctl view ends")
     public void theViewEnds() throws InterruptedException {
-        theClassroom().lab().endView();
+        theClassroom().lab().endPages();
     }
 
     @Then("the page turns grey and says since when it has no news")
@@ -110,6 +110,14 @@ public final class PageSteps {
         page().await(
                         "the lesson says " + text,
                         () -> page().text("#lesson").contains(text) && isAnswered());
+    }
+
+    @When("she resets the lesson, warned that {string}")
+    public void resets(String warning) {
+        page().press("Reset");
+        page().awaitText("#lesson-answer[data-kind=unsafe]", warning);
+        page().press("Do it");
+        assertThat(page().isDone("#lesson-answer")).as(page().text("#lesson-answer")).isTrue();
     }
 
     @When("she predicts the first answer")

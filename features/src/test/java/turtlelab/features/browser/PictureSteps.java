@@ -29,6 +29,11 @@ public final class PictureSteps {
                         () -> shown(", healthy") == turtles && page().leader().isPresent());
     }
 
+    @Then("the page shows {int} stopped turtles")
+    public void areStopped(int turtles) {
+        page().await(turtles + " are stopped", () -> shown(", stopped") == turtles);
+    }
+
     @When("she chooses the leader")
     public void choosesTheLeader() {
         page().await(
@@ -84,7 +89,7 @@ public final class PictureSteps {
                         });
     }
 
-    @Then("{int} links are shown as cut")
+    @Then("{int} link(s) is/are shown as cut")
     public void linksAreCut(int links) {
         page().await(links + " cut links", () -> page().count(".link.cut:not(.maybe)") == links);
     }
@@ -110,8 +115,40 @@ public final class PictureSteps {
     private static boolean triesToPut() {
         page().leader().ifPresent(leader -> page().choose(leader.name()));
         page().press("Put");
-        page().await("an answer", () -> page().count("#heard[data-kind=waiting]") == 0);
-        return page().text("#heard[data-kind=done] p").equals("OK");
+        return page().isDone("#heard") && page().text("#heard p").equals("OK");
+    }
+
+    @Then("a get of {string} answers {string}")
+    public void gets(String key, String answer) {
+        page().fill("#key", key);
+        page().await(
+                        "the get is answered",
+                        () -> {
+                            page().pressNow("Get");
+                            return page().isDone("#heard");
+                        });
+        assertThat(page().text("#heard p")).isEqualToNormalizingWhitespace(answer);
+    }
+
+    @Then("{int} links are shown as slow")
+    public void linksAreSlow(int links) {
+        page().await(links + " slow links", () -> page().count(".link.slow") == links);
+    }
+
+    @Then("the pace {string} makes time run at {string}")
+    public void setsThePace(String label, String pace) {
+        page().press(label);
+        page().awaitText("#remark", "Time runs at " + pace);
+        page().awaitText("#rates [aria-pressed=true]", label);
+    }
+
+    @Then("a message that she loses is held no more")
+    public void losesAMessage() {
+        stepUntil(() -> !page().firstHeld().isEmpty());
+        var first = page().firstHeld();
+        page().press("Lose");
+        page().awaitText("#time-answer[data-kind=done] code", "labctl time lose " + first);
+        page().await("the message has gone", () -> !page().firstHeld().equals(first));
     }
 
     @When("she lets time go by hand")

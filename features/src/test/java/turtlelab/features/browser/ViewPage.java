@@ -24,9 +24,13 @@ record ViewPage(RemoteWebDriver driver) {
     record Leader(String name, long term) {}
 
     void open(URI address) {
+        visit(address);
+        await("the page is connected", () -> text("#corner").matches("live|.* late"));
+    }
+
+    void visit(URI address) {
         driver.get("about:blank");
         driver.get(address.toString());
-        await("the page is connected", () -> text("#corner").matches("live|.* late"));
     }
 
     /** What is shown there, a line for each element. */
@@ -66,17 +70,36 @@ record ViewPage(RemoteWebDriver driver) {
 
     /** Waits for a button to be usable, and presses it. What follows a colon need not be said. */
     void press(String label) {
-        var path = "//button[(. = '%s' or starts-with(., '%s:')) and not(@aria-disabled = 'true')]";
         await(
                 "a button " + label,
                 () -> {
-                    driver.findElements(By.xpath(path.replace("%s", label))).stream()
-                            .filter(WebElement::isDisplayed)
-                            .findFirst()
-                            .orElseThrow(() -> new NoSuchElementException(label))
-                            .click();
+                    pressNow(label);
                     return true;
                 });
+    }
+
+    /** Within {@link #await}, which tries again when there is no such button. */
+    void pressNow(String label) {
+        var path = "//button[(. = '%s' or starts-with(., '%s:')) and not(@aria-disabled = 'true')]";
+        driver.findElements(By.xpath(path.replace("%s", label))).stream()
+                .filter(WebElement::isDisplayed)
+                .findFirst()
+                .orElseThrow(() -> new NoSuchElementException(label))
+                .click();
+    }
+
+    /** Waits until this place has the answer to a button, and says whether all went well. */
+    boolean isDone(String place) {
+        await("an answer", () -> count(place + "[data-kind=waiting]") == 0);
+        return count(place + "[data-kind=done]") == 1;
+    }
+
+    /** Does what was just proposed for a turtle, if it is offered; says whether that went well. */
+    boolean confirm() {
+        if (!isDone("#answer") && text("#answer button").lines().anyMatch("Do it"::equals)) {
+            press("Do it");
+        }
+        return isDone("#answer");
     }
 
     void fill(String selector, String text) {

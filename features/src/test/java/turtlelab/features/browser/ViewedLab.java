@@ -8,7 +8,8 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Optional;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.FileHandler;
@@ -24,7 +25,7 @@ final class ViewedLab {
     private static final Pattern ADDRESS = Pattern.compile("http://\\S+#token=\\w{32}");
 
     private final Path folder;
-    private Optional<Process> view = Optional.empty();
+    private final List<Process> servers = new ArrayList<>();
 
     /** Begins without a lab and without a lesson, whatever an earlier run has left. */
     ViewedLab() throws IOException, InterruptedException {
@@ -51,22 +52,32 @@ final class ViewedLab {
 
     /** Starts the view, on any port if that is 0, and returns the address that it prints. */
     URI startView(int port) throws IOException {
-        var said = folder.resolve("view");
-        view = Optional.of(start(said, "view", "--no-open", "--port", String.valueOf(port)));
+        return serve("view", "--no-open", "--port", String.valueOf(port));
+    }
+
+    /** Opens a room on any port, and returns the address of the teacher's page. */
+    URI startRoom() throws IOException {
+        return serve("room", "serve", "--no-open", "--port", "0");
+    }
+
+    /** Ends the view, and the room if one is open. */
+    void endPages() throws InterruptedException {
+        servers.forEach(Process::destroy);
+        for (var server : servers) {
+            assertThat(server.waitFor(LIMIT)).as("the server of a page ends").isTrue();
+        }
+        servers.clear();
+    }
+
+    private URI serve(String... words) throws IOException {
+        var said = folder.resolve(words[0]);
+        servers.add(start(said, words));
         new FluentWait<>(said)
                 .withTimeout(LIMIT)
                 .pollingEvery(Duration.ofMillis(100))
-                .withMessage(() -> "labctl view says: " + read(said))
+                .withMessage(() -> "labctl " + words[0] + " says: " + read(said))
                 .until(file -> ADDRESS.matcher(read(file)).find());
         return URI.create(ADDRESS.matcher(read(said)).results().findFirst().orElseThrow().group());
-    }
-
-    void endView() throws InterruptedException {
-        if (view.isPresent()) {
-            view.get().destroy();
-            assertThat(view.get().waitFor(LIMIT)).as("labctl view ends").isTrue();
-            view = Optional.empty();
-        }
     }
 
     private Process start(Path said, String... words) throws IOException {

@@ -1,0 +1,54 @@
+package turtlelab.features.browser;
+
+import static turtlelab.features.browser.Classroom.theClassroom;
+
+import io.cucumber.java.en.Then;
+import io.cucumber.java.en.When;
+import java.io.IOException;
+import org.openqa.selenium.By;
+
+/** Sentences about the teacher's page. The one learner sits at the lab of the classroom. */
+public final class RoomSteps {
+
+    @When("a teacher opens a room and its page")
+    public void opens() throws IOException {
+        page().visit(theClassroom().lab().startRoom());
+        page().await("the code is shown", () -> page().text("#code").contains("-"));
+    }
+
+    @When("{string} joins as the page says, and asks {string}")
+    public void joins(String name, String question) throws IOException, InterruptedException {
+        var lab = theClassroom().lab();
+        var code = page().text("#code");
+        lab.type("room", "join", page().text("#address"), "--code", code, "--name", name);
+        lab.type("room", "help", question);
+    }
+
+    @Then("the seats show {string}")
+    public void seatsShow(String text) {
+        page().awaitText("#table", text);
+    }
+
+    @When("the teacher answers {string}")
+    public void answers(String text) {
+        page().press("Message");
+        page().fill("#text", text);
+        page().press("Send");
+        page().awaitText("#outcome", "Sent to seat 1");
+    }
+
+    @Then("no hand is up")
+    public void noHandIsUp() {
+        page().await("no hand is up", () -> page().count("#table .raised") == 0);
+    }
+
+    @When("the teacher dismisses the seat")
+    public void dismisses() {
+        page().press("Dismiss");
+        page().driver().findElement(By.id("yes")).click();
+    }
+
+    private static ViewPage page() {
+        return theClassroom().page();
+    }
+}
