@@ -4,7 +4,7 @@ Feature: A live picture of the real cluster
 
   Rule: A lesson is taken beside the picture
 
-    Scenario: A newcomer takes the first lesson
+    Scenario: A newcomer takes the first lesson, begins anew and asks her teacher
       Given no lab is up, and the view is open in a browser
       When she presses "Start the first lesson"
       Then the lesson says "Not yet:"
@@ -30,6 +30,15 @@ Feature: A live picture of the real cluster
       Then the lesson says "Step 1 of 4"
       And the page shows 3 stopped turtles
       And the browser has reported nothing and asked no other host
+      When a teacher opens a room and its page
+      And "Ada <b>" joins as the page says, and asks "Why does nobody lead?"
+      Then the seats show "Ada <b>"
+      And the seats show "first-cluster"
+      And the seats show "Why does nobody lead?"
+      And the page is pictured as "room"
+      When the teacher answers "Count the voters."
+      Then no hand is up
+      And the learner reads "Count the voters." above her lesson
 
   Rule: Every deed is foretold, and what follows is seen
 
@@ -129,10 +138,10 @@ Feature: A live picture of the real cluster
       And the latest keys show "meanwhile much"
       And the page shows 5 healthy turtles, one of which leads
 
-  Rule: Turtles and learners come and go
+  Rule: Members come and go
 
     @uses-up-its-lab
-    Scenario: A turtle is replaced, and a teacher answers a question
+    Scenario: One turtle is removed, and another is added
       Given a lab of 5 turtles is shown in a browser
       When she chooses a follower
       Then "Remove" makes it "no member"
@@ -140,12 +149,3 @@ Feature: A live picture of the real cluster
       When she has "Add a turtle" done
       Then the page shows 5 healthy turtles, one of which leads
       And the browser has reported nothing and asked no other host
-      When a teacher opens a room and its page
-      And "Ada <b>" joins as the page says, and asks "Where is the first turtle?"
-      Then the seats show "Ada <b>"
-      And the seats show "Where is the first turtle?"
-      And the page is pictured as "room"
-      When the teacher answers "Count the voters."
-      Then no hand is up
-      When the teacher dismisses the seat
-      Then the seats show "dismissed by the teacher"

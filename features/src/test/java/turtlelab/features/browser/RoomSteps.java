@@ -5,7 +5,6 @@ import static turtlelab.features.browser.Classroom.theClassroom;
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
-import org.openqa.selenium.By;
 
 /** Sentences about the teacher's page. The one learner sits at the lab of the classroom. */
 public final class RoomSteps {
@@ -42,10 +41,10 @@ public final class RoomSteps {
         page().await("no hand is up", () -> page().count("#table .raised") == 0);
     }
 
-    @When("the teacher dismisses the seat")
-    public void dismisses() {
-        page().press("Dismiss");
-        page().driver().findElement(By.id("yes")).click();
+    @Then("the learner reads {string} above her lesson")
+    public void reads(String text) {
+        page().open(theClassroom().address());
+        page().awaitText("#notice", text);
     }
 
     private static ViewPage page() {
