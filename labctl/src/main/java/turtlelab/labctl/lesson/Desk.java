@@ -27,6 +27,9 @@ import turtlelab.labctl.lab.LabFolder;
  * .lab-3-lessons} for a seat), which outlives {@code down}. Several processes may use it at once.
  */
 public final class Desk {
+    /** Parts the messages in the teacher's notice. */
+    public static final String BETWEEN_NOTICES = "\n\n";
+
     private static final JsonMapper JSON = History.JSON;
     private static final String PROGRESS = "progress.json";
 

@@ -83,7 +83,7 @@ final class Page {
 
     Bytes bytes(long offset, long count) throws IOException {
         var part = part(offset, count);
-        if (!isAtHand(offset, count)) {
+        if (!isAtHand(offset, count) && part.arrayOffset() == 0) { // read for this alone
             return Bytes.wrap(part.array());
         }
         var bytes = new byte[part.remaining()];

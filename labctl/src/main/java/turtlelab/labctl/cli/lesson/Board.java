@@ -4,6 +4,7 @@ import java.util.Optional;
 import turtlelab.classroom.event.Event;
 import turtlelab.join.base.Printable;
 import turtlelab.labctl.cli.open.Session;
+import turtlelab.labctl.lesson.Desk;
 import turtlelab.labctl.lesson.Sitting;
 
 /** What a learner reads in the terminal. Each thing that it says ends with what to type next. */
@@ -97,9 +98,11 @@ record Board(Session session) {
         say("Answer: ", "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
     }
 
-    /** What the teacher has written, as one harmless line. */
+    /** What the teacher has written, each message as one harmless line. */
     void notice(String text) {
-        say("Your teacher says: ", Printable.line(text, " "));
+        for (var message : text.split(Desk.BETWEEN_NOTICES, -1)) {
+            say("Your teacher says: ", Printable.line(message, " "));
+        }
         line("");
     }
 

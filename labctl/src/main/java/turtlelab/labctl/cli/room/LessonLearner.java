@@ -13,7 +13,6 @@ import turtlelab.labctl.lesson.Desk;
 
 /** The learner of this lab, as far as a room gets to know them. */
 final class LessonLearner implements Learner {
-    private static final String BETWEEN_NOTICES = "\n\n";
     private static final int MOST_NOTICES = 3;
 
     private final LabOptions options;
@@ -48,11 +47,11 @@ final class LessonLearner implements Learner {
     @Override
     public synchronized void tell(String line) {
         var lines = new ArrayList<String>();
-        desk.notice().ifPresent(it -> lines.addAll(List.of(it.split(BETWEEN_NOTICES, -1))));
+        desk.notice().ifPresent(it -> lines.addAll(List.of(it.split(Desk.BETWEEN_NOTICES, -1))));
         lines.remove(line);
         lines.add(line);
         var latest = lines.subList(Math.max(0, lines.size() - MOST_NOTICES), lines.size());
-        desk.setNotice(String.join(BETWEEN_NOTICES, latest));
+        desk.setNotice(String.join(Desk.BETWEEN_NOTICES, latest));
     }
 
     @Override

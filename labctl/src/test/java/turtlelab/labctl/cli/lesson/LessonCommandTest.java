@@ -150,8 +150,9 @@ class LessonCommandTest {
 
     @Test
     void theTeachersNoticeIsShownAsTextUntilTheLearnerGoesOn() {
-        desk().setNotice("Lunch\033[2J");
-        assertThat(done("lesson")).startsWith("Your teacher says: Lunch [2J");
+        desk().setNotice("Lunch\033[2J" + Desk.BETWEEN_NOTICES + "Back at one");
+        assertThat(done("lesson"))
+                .startsWith("Your teacher says: Lunch [2J\nYour teacher says: Back at one\n");
         done("lesson start course");
         assertThat(done("lesson")).doesNotContain("Lunch");
     }
