@@ -25,7 +25,7 @@ steps:
   - name: repair
     check:
       - once: { ran: incident finish, exit: 0 }
-        else: No incident has been finished with its service back and nothing lost. If this one is beyond repair, start another.
+        else: You have not yet finished an incident with its service back and nothing lost. Repair the cause, then run `labctl incident finish`. If you have lost data, start another incident.
     hints:
       - Ask in this order. Who runs? Who leads, and do all agree? How many members are there, and how many does a quorum need? What do the logs say?
       - "`labctl incident hint` knows this very incident, and `labctl incident solve` repairs it."
