@@ -99,7 +99,7 @@ class V3CommandsTest {
                                     "",
                                     """
                                     Error: context deadline exceeded
-                                    the cluster has no leader: a majority of its members must run
+                                    this member has no leader: a majority must run, and reach it
                                     """));
         }
     }

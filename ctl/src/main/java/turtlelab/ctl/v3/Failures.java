@@ -88,7 +88,7 @@ public final class Failures {
                                             .status(StatusRequest.getDefaultInstance())
                                             .getLeader());
             return leader == 0
-                    ? "\nthe cluster has no leader: a majority of its members must run"
+                    ? "\nthis member has no leader: a majority must run, and reach it"
                     : "";
         } catch (CallFailed e) {
             return "\n"

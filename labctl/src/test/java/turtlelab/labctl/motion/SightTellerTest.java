@@ -103,7 +103,7 @@ class SightTellerTest {
 
     @Test
     void aHundredWritesASecondAreNoFlood() {
-        for (int second = 0; second < 5; second++) {
+        for (long second = 0; second < 5; second++) {
             see(second * 1000, Sight.Office.LEADER, 1, second * 100 + 1, second * 100 + 64);
         }
         assertThat(teller.floods()).isFalse();
