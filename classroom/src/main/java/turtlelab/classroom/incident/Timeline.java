@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 
 /** What happened in a shift, in order. */
 public record Timeline(Account account) {

@@ -8,7 +8,7 @@ import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 
 /**
  * Where a lab's state folder was when its nodes got their settings, which name it: another place

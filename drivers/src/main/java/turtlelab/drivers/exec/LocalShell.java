@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import turtlelab.join.base.Streams;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 
 /** Runs commands on this very machine. Safe for use by many threads. */
 public final class LocalShell implements Shell {

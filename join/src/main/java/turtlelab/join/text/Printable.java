@@ -1,4 +1,4 @@
-package turtlelab.join.base;
+package turtlelab.join.text;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

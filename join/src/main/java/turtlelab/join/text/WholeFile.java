@@ -1,4 +1,4 @@
-package turtlelab.join.base;
+package turtlelab.join.text;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;

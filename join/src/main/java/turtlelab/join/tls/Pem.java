@@ -28,7 +28,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 
 /** Files of certificates, keys and revocations. Whatever is wrong is an {@link UnusableFile}. */
 public final class Pem {

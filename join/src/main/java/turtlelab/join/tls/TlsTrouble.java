@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 
 /** A failed handshake in one sentence: in Go's words where it has some, and with the cure. */
 public final class TlsTrouble {

@@ -12,7 +12,8 @@ class ArchitectureTest implements TopDown {
                     List.of("cluster", "registry", "srv"),
                     List.of("quorum", "hardship", "motion", "yaml"),
                     List.of("base"),
-                    List.of("tls"));
+                    List.of("tls"),
+                    List.of("text"));
 
     @Override
     public Layers layers() {

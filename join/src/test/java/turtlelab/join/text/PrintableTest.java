@@ -1,4 +1,4 @@
-package turtlelab.join.base;
+package turtlelab.join.text;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;

@@ -12,7 +12,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.fault.kind.Climate;
 import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.Lodge;

@@ -11,7 +11,7 @@ import turtlelab.classroom.incident.Account;
 import turtlelab.classroom.incident.Shift;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.Tree;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.incident.shop.Perch;
 import turtlelab.labctl.incident.shop.Slip;
 import turtlelab.labctl.lab.LabFolder;

@@ -11,7 +11,7 @@ import turtlelab.classroom.incident.Outage;
 import turtlelab.classroom.incident.Shift;
 import turtlelab.classroom.incident.Step;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.incident.plot.Plot;
 import turtlelab.labctl.incident.plot.Scene;

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.Tree;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 
 /**
  * The folder {@code .lab} beside {@code lab.yaml}: what labctl made is there or recorded there, and

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.format.Draft;
 import turtlelab.classroom.lesson.progress.Progress;
 import turtlelab.drivers.exec.Tree;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.lab.LabFolder;
 
 /**

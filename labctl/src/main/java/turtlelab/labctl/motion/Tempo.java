@@ -49,9 +49,14 @@ public final class Tempo implements Clock {
 
     /** How much longer than asked for a pause is now. */
     synchronized Duration extension(Duration length) {
-        return flooded.isEmpty() || time.since(disturbedAt).compareTo(ALERT) < 0
-                ? Duration.ZERO
-                : Collections.min(List.of(length.multipliedBy(STRETCH - 1), MOST_MORE));
+        return isFlood()
+                ? Collections.min(List.of(length.multipliedBy(STRETCH - 1), MOST_MORE))
+                : Duration.ZERO;
+    }
+
+    /** Whether the nodes do nothing but take a flood of writes. */
+    public synchronized boolean isFlood() {
+        return !flooded.isEmpty() && time.since(disturbedAt).compareTo(ALERT) >= 0;
     }
 
     /** This node commits a flood of writes, and does nothing else. */

@@ -53,7 +53,7 @@ class FullDiskTest {
         var record = Files.createSymbolicLink(state.resolve("lab.json.new"), FULL);
         assertTold(labctl("up"));
         assertThat(state.resolve("turtle1")).doesNotExist();
-        Files.delete(record); // JUnit would warn of where it leads
+        assertThat(record).as("the half-written file").doesNotExist();
     }
 
     @Test

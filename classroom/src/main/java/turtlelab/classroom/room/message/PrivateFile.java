@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import turtlelab.join.base.Json;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 
 /** Records as JSON lines, in a file that only its owner reads and that changes in one step. */
 public record PrivateFile(Path path) {

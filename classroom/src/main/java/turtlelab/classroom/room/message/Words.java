@@ -1,7 +1,7 @@
 package turtlelab.classroom.room.message;
 
 import turtlelab.classroom.web.Refusal;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 
 /** What people type into a room: bounded when it comes in, harmless where it is shown. */
 public final class Words {

@@ -9,7 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 import turtlelab.join.tls.Holder;
 import turtlelab.labctl.cert.Inspection;
 import turtlelab.labctl.cli.open.ExitCodes;

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import java.util.Optional;
 import turtlelab.classroom.event.Event;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lesson.Desk;
 import turtlelab.labctl.lesson.Sitting;

@@ -17,7 +17,7 @@ import turtlelab.classroom.event.EventJson;
 import turtlelab.classroom.event.Seen;
 import turtlelab.classroom.journal.Journal;
 import turtlelab.classroom.picture.Screen;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.render.Table;
 import turtlelab.labctl.render.Terminal;

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.Tree;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.fault.Kill;
 import turtlelab.labctl.fault.Pause;
 import turtlelab.labctl.incident.shop.Slip;

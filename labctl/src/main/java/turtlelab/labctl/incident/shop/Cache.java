@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.client.KeyChanges;
 
 /**

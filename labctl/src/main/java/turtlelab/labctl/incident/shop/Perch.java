@@ -11,7 +11,7 @@ import turtlelab.drivers.exec.Tree;
 import turtlelab.drivers.local.Detached;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.base.WholeFile;
+import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.lab.background.OwnJava;

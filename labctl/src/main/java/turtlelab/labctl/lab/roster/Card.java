@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.local.LocalDriver;
-import turtlelab.join.base.Printable;
+import turtlelab.join.text.Printable;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 

@@ -38,7 +38,7 @@ final class LabWatcher implements AutoCloseable {
         this.tempo = tempo;
         this.lab = lab;
         this.journal = journal;
-        keys = new KeyWatcher(lab.time(), journal::tell);
+        keys = new KeyWatcher(tempo, journal::tell);
         forReaders = new Rounds(lab.time());
         always = new Rounds(tempo);
         always.add("faults", this::readFaults);
