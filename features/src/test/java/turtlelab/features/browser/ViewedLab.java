@@ -22,6 +22,7 @@ import turtlelab.labctl.lab.Programs;
 final class ViewedLab {
     private static final String SEAT = "87";
     private static final Duration LIMIT = Patience.ofSeconds(120);
+    private static final Duration CALL = Patience.ofSeconds(10);
     private static final Pattern ADDRESS = Pattern.compile("http://\\S+#token=\\w{32}");
 
     private final Path folder;
@@ -85,6 +86,10 @@ final class ViewedLab {
         var builder =
                 new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(words)).toList());
         builder.environment().put("LAB_SEAT", SEAT);
+        if (words[0].equals("ctl")) { // beside a browser its usual seconds may not be enough
+            builder.environment().put("ETCDCTL_DIAL_TIMEOUT", CALL.toSeconds() + "s");
+            builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", CALL.toSeconds() + "s");
+        }
         return builder.directory(folder.toFile())
                 .redirectErrorStream(true)
                 .redirectOutput(said.toFile())

@@ -79,6 +79,7 @@ final class ImageClusterTest {
         put(nodes, PUTS, 5_000);
         var last = nodes.getFirst().node().replica().status().commitIndex();
         var changes = new TreeSet<String>();
+        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later
 
         gate.open(250_000);
         eventually(() -> follower.status().hasLeader());
