@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.app.supervisor.OptimizingCompiler;
 import turtlelab.node.app.supervisor.Supervisor;
 import turtlelab.node.base.DiskTrouble;
 import turtlelab.node.lab.LabSwitch;
@@ -41,7 +40,6 @@ final class Daemon {
         Runtime.getRuntime()
                 .addShutdownHook(new Thread(() -> leave(node, supervisor, data), "leaving"));
         supervisor.ready("serving clients on " + config.urls().listenClient());
-        OptimizingCompiler.giveWay();
         switch (node.end().join()) {
             case FAILED -> Runtime.getRuntime().halt(FAILED);
             case REMOVED -> LOG.info("leaving");

@@ -6,14 +6,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import turtlelab.node.app.practice.RehearsedProgram;
 
 /** A {@code turtled} in a process of its own, to be killed as real ones are. */
 public final class TurtledProcess implements AutoCloseable {
     private static final long SIGINT_BIT = 1 << 1;
-    private static final int NICE_FIELD = 16;
 
     private final Process process;
     private final Path log;
@@ -84,20 +82,6 @@ public final class TurtledProcess implements AutoCloseable {
         if (kill.waitFor() != 0) {
             throw new IOException("no process to be sent SIG" + name);
         }
-    }
-
-    /** The priority of each thread as Linux counts it, by the thread's name. */
-    Map<String, Integer> niceness() throws IOException {
-        var found = new TreeMap<String, Integer>();
-        try (var threads = Files.list(Path.of("/proc/" + process.pid() + "/task"))) {
-            for (var thread : threads.toList()) {
-                var stat = Files.readString(thread.resolve("stat"));
-                int nameEnd = stat.lastIndexOf(')');
-                var nice = stat.substring(nameEnd + 2).split(" ", -1)[NICE_FIELD];
-                found.put(stat.substring(stat.indexOf('(') + 1, nameEnd), Integer.valueOf(nice));
-            }
-        }
-        return found;
     }
 
     /** SIGKILL. */

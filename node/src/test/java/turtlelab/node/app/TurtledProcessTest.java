@@ -74,28 +74,6 @@ final class TurtledProcessTest {
     }
 
     @Test
-    @EnabledOnOs(OS.LINUX)
-    void theOptimizingCompilerAloneGivesWay() throws Exception {
-        var node = new TestNode(directory, 28, 1);
-        var jvm = List.of("-Xmx96m", "-XX:CICompilerCount=2");
-        try (var process =
-                TurtledProcess.start(
-                        directory.resolve("nice.log"), Map.of(), node.flags(node.entry()), jvm)) {
-            eventually(node::healthy);
-            eventually(() -> nicerThanRaft(process).equals(List.of("C2 CompilerThre")));
-        }
-    }
-
-    private static List<String> nicerThanRaft(TurtledProcess process) {
-        try {
-            var all = process.niceness();
-            return all.keySet().stream().filter(it -> all.get(it) > all.get("raft")).toList();
-        } catch (IOException _) { // a thread has just ended
-            return List.of();
-        }
-    }
-
-    @Test
     void aWrongFlagEndsWithUsageAndAWrongValueWithoutIt() throws Exception {
         try (var unknown = start(List.of("--bogus"));
                 var unnamed = start(List.of("--name=x1", "--initial-cluster=a=http://h:1"))) {

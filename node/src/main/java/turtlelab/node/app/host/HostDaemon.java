@@ -6,7 +6,6 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.auto.Host;
 import turtlelab.node.app.auto.HostConfig;
-import turtlelab.node.app.supervisor.OptimizingCompiler;
 import turtlelab.node.app.supervisor.Supervisor;
 import turtlelab.node.base.DiskTrouble;
 import turtlelab.node.base.Time;
@@ -37,7 +36,6 @@ public final class HostDaemon {
             var running = Host.of(host, new NodeServers(config, Time.SYSTEM));
             var supervisor = Supervisor.in(System.getenv());
             Departure.onSignals(running, supervisor);
-            OptimizingCompiler.giveWay();
             running.run(() -> supervisor.ready("a host of an automatic cluster"));
             LOG.info("left in {}", running.isHurried() ? "a hurry" : "good order");
             return 0;

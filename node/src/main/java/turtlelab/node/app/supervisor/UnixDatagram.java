@@ -7,7 +7,14 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
+import java.lang.foreign.FunctionDescriptor;
+import java.lang.foreign.Linker;
+import java.lang.foreign.MemoryLayout;
+import java.lang.foreign.MemoryLayout.PathElement;
 import java.lang.foreign.MemorySegment;
+import java.lang.foreign.StructLayout;
+import java.lang.invoke.MethodHandle;
+import java.util.Arrays;
 
 /**
  * One datagram to a Unix socket: Java has Unix sockets, but for streams only. Speaks to the C
@@ -29,6 +36,11 @@ final class UnixDatagram {
     /** {@code sizeof(sun_path)}. */
     private static final int LONGEST = 108;
 
+    private static final Linker LINKER = Linker.nativeLinker();
+    private static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
+    private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
+    private static final MethodHandle SIX_WORDS = sixWords();
+
     private UnixDatagram() {}
 
     /**
@@ -46,7 +58,12 @@ final class UnixDatagram {
         }
     }
 
-    private record Call(Arena arena, String path) {
+    /** The calls, and where the C library says what failed. */
+    private record Call(Arena arena, MemorySegment state, String path) {
+        Call(Arena arena, String path) {
+            this(arena, arena.allocate(CALL_STATE), path);
+        }
+
         void send(byte[] bytes) throws IOException {
             var address = address();
             int socket = ask("socket", AF_UNIX, DATAGRAM, 0, 0, 0, 0);
@@ -83,11 +100,34 @@ final class UnixDatagram {
 
         private int ask(String function, long a, long b, long c, long d, long e, long f)
                 throws IOException {
+            var code = LINKER.defaultLookup().find(function).orElseThrow();
+            int answer;
             try {
-                return CLibrary.call(function, a, b, c, d, e, f);
-            } catch (IOException failure) {
-                throw new IOException(path + ": " + failure.getMessage(), failure);
+                answer = (int) (long) SIX_WORDS.invokeExact(code, state, a, b, c, d, e, f);
+            } catch (RuntimeException | Error bug) {
+                throw bug;
+            } catch (Throwable other) { // the C library throws nothing
+                throw new IllegalStateException(other);
             }
+            if (answer < 0) {
+                var place = CALL_STATE.varHandle(PathElement.groupElement("errno"));
+                throw new IOException(
+                        "%s: %s failed, errno %d"
+                                .formatted(path, function, (int) place.get(state, 0L)));
+            }
+            return answer;
         }
+    }
+
+    /**
+     * Any function of up to six words: they are passed in registers, and whoever takes fewer looks
+     * at no more; so on x86-64 and on AArch64. A shape for each function would cost a start a tenth
+     * of its work.
+     */
+    @SuppressWarnings("restricted") // the launchers allow native access
+    private static MethodHandle sixWords() {
+        var words = new MemoryLayout[6];
+        Arrays.fill(words, JAVA_LONG);
+        return LINKER.downcallHandle(FunctionDescriptor.of(JAVA_LONG, words), ERRNO);
     }
 }

@@ -1,4 +1,4 @@
-/** What this process tells the system: when it serves and leaves, and which thread can wait. */
+/** The service manager that started this process, told when it serves and when it leaves. */
 @NullMarked
 package turtlelab.node.app.supervisor;
 
