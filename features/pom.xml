@@ -125,6 +125,7 @@
           </excludes>
           <environmentVariables>
             <TURTLED_BRIEF>true</TURTLED_BRIEF>
+            <TURTLE_AOT>wait</TURTLE_AOT>
           </environmentVariables>
           <systemPropertyVariables>
             <lab.engine>${lab.engine}</lab.engine>

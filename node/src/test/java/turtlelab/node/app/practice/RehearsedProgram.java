@@ -88,6 +88,8 @@ public final class RehearsedProgram {
         var words =
                 words(
                         "-XX:TieredStopAtLevel=1",
+                        "-XX:+UnlockDiagnosticVMOptions",
+                        "-XX:-AOTRecordTraining",
                         "-XX:AOTCacheOutput=" + CACHE,
                         Rehearsal.class.getName());
         var rehearsal =
