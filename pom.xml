@@ -628,7 +628,7 @@
                     <property name="jar" value="target/lib/bouncycastle-${bouncycastle.version}.jar"/>
                     <property name="wanted" value="org/** META-INF/LICENSE*"/>
                     <mkdir dir="target/lib"/>
-                    <zip destfile="${jar}" level="1" filesonly="true" duplicate="preserve">
+                    <zip destfile="${jar}" level="0" filesonly="true" duplicate="preserve">
                       <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="${wanted}"/>
                       <zipfileset src="${org.bouncycastle:bcutil-jdk18on:jar}" includes="${wanted}"/>
                       <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" includes="${wanted}"/>

@@ -56,13 +56,7 @@ public final class Joiner {
             throws IOException, RegistryRefused, DnsFailure, ClusterRefused, InterruptedException {
         var size = sizeOfSource();
         var listed = source.list(journal);
-        journal.note(
-                "%s lists %d member%s%s"
-                        .formatted(
-                                source.where(),
-                                listed.size(),
-                                listed.size() == 1 ? "" : "s",
-                                size.isPresent() ? " of " + size.getAsInt() : ""));
+        journal.note(source.told(listed.size()) + ofSize(size));
         var sighting = look(listed, size);
         if (sighting.clusters().size() > 1) {
             return new Refused(Kind.USAGE, split(sighting));

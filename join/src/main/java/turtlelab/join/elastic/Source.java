@@ -14,6 +14,11 @@ public interface Source {
     /** All that it lists; entries that cannot be read are told and left out. */
     List<Listed> list(Journal journal) throws IOException, RegistryRefused, DnsFailure;
 
+    /** What it means that it lists so many, for people. */
+    default String told(int listed) {
+        return "%s lists %d member%s".formatted(where(), listed, listed == 1 ? "" : "s");
+    }
+
     /** How many members the cluster was to have; empty where the source does not say. */
     OptionalInt size() throws IOException, RegistryRefused;
 

@@ -146,6 +146,11 @@ public final class Sources {
         }
 
         @Override
+        public String told(int listed) {
+            return "asking the %s who the members are".formatted(where());
+        }
+
+        @Override
         public List<Listed> list(Journal journal) {
             return urls.stream().map(url -> new Listed(List.of(), List.of(url))).toList();
         }

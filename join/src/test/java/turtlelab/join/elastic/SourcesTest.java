@@ -25,6 +25,12 @@ class SourcesTest {
     }
 
     @Test
+    void seedsAreNotCountedAsMembers() {
+        assertThat(Sources.seeds(List.of("http://a:2379")).told(1))
+                .isEqualTo("asking the seeds http://a:2379 who the members are");
+    }
+
+    @Test
     void anEntryMayHaveSeveralUrlsAndIpv6Ones() throws Exception {
         var source = service("3", "a=http://10.1.1.1:2380,a=http://[fd00::1]:2380");
         assertThat(source.list(journal))

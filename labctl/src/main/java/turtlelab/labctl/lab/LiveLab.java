@@ -20,6 +20,7 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.CommandFailed;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.LocalShell;
+import turtlelab.drivers.exec.LogMark;
 import turtlelab.drivers.exec.Output;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.join.base.Clock;
@@ -45,6 +46,7 @@ public final class LiveLab {
     private final Authority authority;
     private final String login;
     private final Map<Tls, HttpClient> transports = new ConcurrentHashMap<>();
+    private final Map<NodeSpec, LogMark> launches = new ConcurrentHashMap<>();
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
     private volatile Lab lab;
 
@@ -265,6 +267,7 @@ public final class LiveLab {
                 throw new LabFailure(LabFailure.Kind.REFUSED, refusal.get());
             }
             Origin.settle(driver.place(node).conf(), folder.path());
+            launches.put(node, LogMark.atEndOf(driver.place(node).log()));
         }
         driver.launch(node, driver.carriesTheDaemon() ? Programs.installed(lab) : daemon(node));
     }
@@ -350,5 +353,12 @@ public final class LiveLab {
     /** The last few lines of the node's log, fewer when there are fewer. */
     public List<String> lastLogLines(NodeSpec node, int count) {
         return driver.shell(node).run(driver.log(node, count, false)).out().lines().toList();
+    }
+
+    /** The same without those from before its launch, where that is known. */
+    public List<String> lastWords(NodeSpec node, int count) {
+        var lines = lastLogLines(node, count);
+        var mark = launches.get(node);
+        return mark == null ? lines : mark.behind(lines);
     }
 }

@@ -34,6 +34,9 @@ interface FakeCluster {
     /** Whether the node says that it is not well, this time. */
     boolean complains(NodeSpec node);
 
+    /** The ID of the cluster that the node takes itself to be in. */
+    String clusterId(NodeSpec node);
+
     /** The member ID of whoever lives at a host. */
     default long id(String host) {
         return 1L + Math.floorMod(host.hashCode(), 100_000);

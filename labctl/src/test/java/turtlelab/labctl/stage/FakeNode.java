@@ -38,7 +38,7 @@ final class FakeNode implements AutoCloseable {
         this.cluster = cluster;
         server = listen(node, port);
         peers = listen(node, PEER_PORT);
-        peers.createContext("/members", exchange -> answer(exchange, 200, peerList()));
+        peers.createContext("/members", exchange -> tellPeers(exchange, node));
         peers.start();
         on("/health", _ -> "{\"health\":\"%s\"}".formatted(!cluster.complains(node)));
         server.createContext("/v3/maintenance/status", exchange -> status(exchange, node));
@@ -66,6 +66,11 @@ final class FakeNode implements AutoCloseable {
         } else {
             answer(exchange, 200, status(node));
         }
+    }
+
+    private void tellPeers(HttpExchange exchange, NodeSpec node) throws IOException {
+        exchange.getResponseHeaders().set("X-Etcd-Cluster-ID", cluster.clusterId(node));
+        answer(exchange, 200, peerList());
     }
 
     /** As members tell each other, before anybody leads, too. */

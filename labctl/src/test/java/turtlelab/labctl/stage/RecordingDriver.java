@@ -55,6 +55,9 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     /** The cluster goes on without these nodes, whose daemons end when they hear that. */
     public final Set<String> outcasts = ConcurrentHashMap.newKeySet();
 
+    /** These nodes were founded as a cluster of their own. */
+    public final Set<String> strangers = ConcurrentHashMap.newKeySet();
+
     /** Nodes that the cluster was founded with, whether they have ever run or not. */
     public final Set<NodeSpec> founders = ConcurrentHashMap.newKeySet();
 
@@ -134,6 +137,11 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     @Override
     public boolean complains(NodeSpec node) {
         return countDown(complaints, node);
+    }
+
+    @Override
+    public String clusterId(NodeSpec node) {
+        return strangers.contains(node.name()) ? "bad" : "c1";
     }
 
     @Override

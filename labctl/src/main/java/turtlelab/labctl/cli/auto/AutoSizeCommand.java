@@ -44,6 +44,9 @@ final class AutoSizeCommand implements Callable<Integer> {
         var size = sight.board().size();
         run.print(
                 options.json() ? Json.write(Map.of("wanted", size.wanted())) : "" + size.wanted());
+        if (wanted.isPresent() && !options.json()) {
+            run.tell("that many members are wanted now; `labctl auto status` shows how far it is");
+        }
         size.complaint().ifPresent(it -> run.tell("ignored: " + it));
         size.hint().ifPresent(it -> run.tell("hint: " + it));
         return ExitCodes.OK;

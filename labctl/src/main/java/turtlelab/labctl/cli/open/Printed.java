@@ -6,14 +6,12 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Stream;
 import turtlelab.join.motion.Pace;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.Health;
 import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.render.Colours;
@@ -42,9 +40,6 @@ public final class Printed {
               labctl ctl defrag
               labctl ctl alarm disarm
             """;
-
-    /** What no start cures. */
-    private static final Set<Health> HARD = Set.of(Health.CORRUPT, Health.REMOVED);
 
     private Printed() {}
 
@@ -77,10 +72,7 @@ public final class Printed {
     /** A table has no room to say what is to be done. */
     private static Stream<String> remarks(Look look) {
         return look.reports().stream()
-                .filter(
-                        report ->
-                                HARD.contains(report.health())
-                                        || report.reason().matches(".*(x509|tls): .*"))
+                .filter(NodeReport::needsAHand)
                 .map(report -> report.node().name() + ": " + report.reason());
     }
 

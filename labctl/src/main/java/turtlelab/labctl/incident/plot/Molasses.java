@@ -9,7 +9,7 @@ import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.fault.kind.Wish;
-import turtlelab.labctl.incident.shop.Store;
+import turtlelab.labctl.incident.shop.Ledger;
 import turtlelab.labctl.render.Progress;
 
 /** The leader sits behind a slow link. */
@@ -27,10 +27,10 @@ final class Molasses implements Plot {
 
     @Override
     public boolean shows(Scene scene) {
-        var time = scene.lab().time();
-        long asked = time.nanos();
-        return scene.store(scene.other()).put(Store.PRICE, "12")
-                && time.since(asked).compareTo(DELAY.multipliedBy(4)) >= 0
+        // By an order, since the pager tells how long the last one took.
+        var ledger = new Ledger(scene.books());
+        return ledger.order(scene.other().name(), scene.store(scene.other()))
+                && ledger.orders().getLast().millis() >= DELAY.multipliedBy(4).toMillis()
                 && leads(scene);
     }
 

@@ -157,7 +157,7 @@ public final class AwaitHealthy {
     private LabFailure died(NodeSpec node) {
         var log = lab.driver().place(node).log();
         var lines =
-                lab.lastLogLines(node, LOG_LINES).stream()
+                lab.lastWords(node, LOG_LINES).stream()
                         .map(line -> "  " + line)
                         .collect(Collectors.joining(System.lineSeparator()));
         return new LabFailure(
@@ -167,7 +167,7 @@ public final class AwaitHealthy {
                                 node.name(),
                                 Membership.cure(lab, node).orElse("try `labctl doctor`"),
                                 log,
-                                lines));
+                                lines.isEmpty() ? "  (without a word of this start)" : lines));
     }
 
     private LabFailure late(Look look) {

@@ -1,5 +1,6 @@
 package turtlelab.labctl.lab.look;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +14,9 @@ import turtlelab.labctl.lab.LiveLab;
  * Who belongs to the cluster, as one of its members tells at its peer port: also before anybody
  * leads. A lab's nodes and its cluster's members are the same only until somebody changes one.
  */
-public record Membership(LiveLab lab, List<Member> members) {
+public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
+
+    static final String ESTRANGED = "it belongs to another cluster";
 
     private static final Duration LIMIT = Duration.ofSeconds(1);
 
@@ -23,11 +26,30 @@ public record Membership(LiveLab lab, List<Member> members) {
 
     /** As this node knows it; empty when it does not tell. */
     public static Optional<Membership> by(LiveLab lab, NodeSpec witness) {
-        var url = lab.lab().url(lab.driver().reach(witness, lab.lab().ports().peer()));
-        return new PeerPort(url, LIMIT, lab.tls(Bearer.VISITOR))
+        return port(lab, witness)
                 .members()
                 .filter(members -> !members.isEmpty())
-                .map(members -> new Membership(lab, members));
+                .map(members -> new Membership(lab, witness, members));
+    }
+
+    private static PeerPort port(LiveLab lab, NodeSpec node) {
+        var url = lab.lab().url(lab.driver().reach(node, lab.lab().ports().peer()));
+        return new PeerPort(url, LIMIT, lab.tls(Bearer.VISITOR));
+    }
+
+    /** That the node was founded apart from the witness; empty when it was not, or does not say. */
+    Optional<String> estrangement(NodeSpec node) {
+        try {
+            var its = port(lab, node).clusterId();
+            var ours = port(lab, witness).clusterId();
+            return its.equals(ours)
+                    ? Optional.empty()
+                    : Optional.of(
+                            "%s, %s, and %s to %s: see `labctl doctor`"
+                                    .formatted(ESTRANGED, its, witness.name(), ours));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     /** What cures a node that another one knows a cluster without; empty when it is a member. */

@@ -60,17 +60,20 @@ public record NodeReport(
     /** The same, unless it is not well because it is no member of the cluster. */
     NodeReport amongst(Membership known) {
         return switch (health) {
-            case STOPPED, UNREACHABLE, UNHEALTHY ->
-                    known.has(node)
-                            ? this
-                            : new NodeReport(
-                                    node,
-                                    Health.REMOVED,
-                                    Membership.complaint(node),
-                                    process,
-                                    status);
+            case STOPPED, UNREACHABLE, UNHEALTHY -> known.has(node) ? this : outside(known);
             default -> this;
         };
+    }
+
+    /** A node of another cluster was never removed: the lab is split, and that is not well. */
+    private NodeReport outside(Membership known) {
+        return process.flatMap(_ -> known.estrangement(node))
+                .map(why -> with(Health.UNHEALTHY, why))
+                .orElseGet(() -> with(Health.REMOVED, Membership.complaint(node)));
+    }
+
+    private NodeReport with(Health other, String why) {
+        return new NodeReport(node, other, why, process, status);
     }
 
     private static NodeReport look(LiveLab lab, NodeSpec node) {
@@ -143,6 +146,14 @@ public record NodeReport(
 
     private static NodeReport without(NodeSpec node, Health health, String reason) {
         return new NodeReport(node, health, reason, Optional.empty(), Optional.empty());
+    }
+
+    /** Whether no start and no waiting cures it, so that people must be told the reason. */
+    public boolean needsAHand() {
+        return health == Health.CORRUPT
+                || health == Health.REMOVED
+                || reason.startsWith(Membership.ESTRANGED)
+                || reason.matches(".*(x509|tls): .*");
     }
 
     public boolean isHealthy() {

@@ -92,7 +92,7 @@ class AutoCommandTest {
         var two = auto("size", "2");
         assertThat(two.exitCode()).isZero();
         assertThat(two.out()).isEqualTo("2\n");
-        assertThat(two.err()).contains("hint: 2 members are worse than 1");
+        assertThat(two.err()).contains("wanted now", "hint: 2 members are worse than 1");
         assertThat(keys.get(AutoKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
         for (var nonsense : List.of("0", "many", "65539")) {
             var refused = auto("size", nonsense);

@@ -56,6 +56,22 @@ class LookTest {
     }
 
     @Test
+    void aNodeOfAnotherClusterIsNotCalledRemovedAndTheLabIsNotWell() throws InterruptedException {
+        driver.remove(driver.id("127.2.120.4"));
+        driver.complaints.put("turtle3", Integer.MAX_VALUE);
+        assertThat(Look.at(lab).reports().getLast().health()).isEqualTo(Health.REMOVED);
+
+        driver.strangers.add("turtle3");
+        var look = Look.at(lab);
+        var stranger = look.reports().getLast();
+        assertThat(stranger.health()).isEqualTo(Health.UNHEALTHY);
+        assertThat(stranger.reason())
+                .startsWith("it belongs to another cluster, bad, and turtle1 to c1");
+        assertThat(stranger.needsAHand()).isTrue();
+        assertThat(look.allMembersHealthy()).isFalse();
+    }
+
+    @Test
     void aNodeThatWasRemovedIsToldApartFromOneThatIsDown() throws InterruptedException {
         lab.signal(lab.lab().node("turtle2"), Signal.KILL);
         lab.signal(lab.lab().node("turtle3"), Signal.KILL);
