@@ -30,6 +30,7 @@ class RehearsingTest {
                         "bin/launch",
                         "launcher/rehearse",
                         "launcher/freshness",
+                        "launcher/flags",
                         "launcher/lock",
                         "launcher/meanwhile")) {
             write("labctl/" + name, Files.readString(Path.of(name)));

@@ -21,6 +21,7 @@ public final class OwnJava {
                     "-XX:-UsePerfData",
                     "-XX:+ExitOnOutOfMemoryError",
                     "-Xlog:disable",
+                    "-Djava.locale.providers=SPI",
                     "--enable-native-access=ALL-UNNAMED");
 
     /** Flags of this Java that let another one start from the same cache. */

@@ -63,6 +63,8 @@ public final class RehearsedProgram {
                 List.of(
                         "-XX:+UseSerialGC",
                         "-Xlog:disable",
+                        "-Djava.locale.providers=SPI",
+                        "-XX:UserThreadWaitAttemptsAtExit=0",
                         "--enable-native-access=ALL-UNNAMED",
                         "-cp"));
         words.add(
