@@ -92,6 +92,8 @@ public final class Site implements AutoCloseable {
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
         config.http.compressionStrategy = CompressionStrategy.NONE;
+        // Jetty would ask the management beans, and to set those up is a quarter of the start.
+        System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
         var threads = new QueuedThreadPool(THREADS, 2);
         threads.setName("site");
         threads.setDaemon(true);

@@ -1,12 +1,16 @@
 package turtlelab.labctl.rehearsal;
 
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import turtlelab.classroom.web.Site;
 import turtlelab.drivers.exec.Tree;
+import turtlelab.join.base.Http;
 import turtlelab.join.tls.Tls;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.client.Answer;
@@ -47,8 +51,16 @@ public final class Rehearsal {
         var rehearsal = new Rehearsal(folder);
         rehearsal.type("init", "config turtle1", "help up", "certs create", "certs show");
         rehearsal.type("view --no-open --port 0 --for 300ms");
+        fetchAPage();
         rehearsal.speakV3();
         rehearsal.speakHttp(folder);
+    }
+
+    private static void fetchAPage() throws IOException {
+        var anyPort = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
+        try (var site = Site.start(anyPort, "page", _ -> {})) {
+            Http.send(Http.Request.get(site.origin() + "/"), LIMIT);
+        }
     }
 
     private void speakV3() throws IOException, InterruptedException {
