@@ -16,7 +16,9 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Output;
 
-/** When the launcher of a checkout fills the AOT cache. Its Java is a script that says its words. */
+/**
+ * When the launcher of a checkout fills the AOT cache. Its Java is a script that says its words.
+ */
 class RehearsingTest {
 
     private static final String USES_CACHE = "-XX:AOTCache=";
@@ -104,10 +106,14 @@ class RehearsingTest {
                 Command.of(launch, "node", "turtled", "Main", "--")
                         .with(
                                 Map.of(
-                                        "PATH", root.resolve("path") + ":/usr/bin:/bin",
-                                        "TURTLE_BUILD", "never",
-                                        "TURTLE_REHEARSAL", "Rehearsal",
-                                        "TURTLE_AOT", aot)));
+                                        "PATH",
+                                        root.resolve("path") + ":/usr/bin:/bin",
+                                        "TURTLE_BUILD",
+                                        "never",
+                                        "TURTLE_REHEARSAL",
+                                        "Rehearsal",
+                                        "TURTLE_AOT",
+                                        aot)));
     }
 
     private static Output run(Command command) {
