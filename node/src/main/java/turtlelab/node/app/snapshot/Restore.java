@@ -105,7 +105,7 @@ final class Restore {
             long revision;
             try (var storage = Storage.open(data.member().resolve("state.mv"))) {
                 var restoration = new Restoration(storage);
-                try (var disk = new SyncAlong(storage)) {
+                try (var disk = new SyncAlong(storage::liveBytes, storage::sync)) {
                     ReadAhead.run(file::read, restoration, disk::keepUp);
                 }
                 revision =
