@@ -341,6 +341,9 @@
             <forkCount>3</forkCount>
             <runOrder>alphabetical</runOrder>
             <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
+            <environmentVariables>
+              <TURTLE_AOT>wait</TURTLE_AOT>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>

@@ -27,7 +27,7 @@ public record OwnNode(EtcdProcess process, String url) implements AutoCloseable 
 
     /** The launcher must not build while Maven does. */
     private static final Map<String, String> AS_BUILT =
-            Map.of("TURTLE_BUILD", "never", "TURTLE_AOT", "wait", "TURTLED_BRIEF", "yes");
+            Map.of("TURTLE_BUILD", "never", "TURTLED_BRIEF", "yes");
 
     /** Says so where it is not. */
     public static boolean isBuilt() {
