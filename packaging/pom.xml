@@ -52,7 +52,7 @@
                 <exec executable="${project.basedir}/assemble" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
                   <env key="RELEASE" value="${project.version}"/>
-                  <arg line="turtled node turtlelab.node.app.Rehearsal often"/>
+                  <arg line="turtled node turtlelab.node.app.Rehearsal"/>
                 </exec>
                 <exec executable="${project.basedir}/assemble" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>

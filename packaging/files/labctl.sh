@@ -12,8 +12,6 @@ main=${TURTLE_REHEARSAL:-turtlelab.labctl.cli.Labctl}
 . "$home/bin/compilers"
 # shellcheck disable=SC2086,SC2154 # words, from compilers
 set -- $compilers "$main" "$@"
-# Classes only: a method that is recorded at compiler level 1 would never be optimized.
-if [ -n "${TURTLE_REHEARSAL:-}" ]; then set -- -XX:-AOTRecordTraining "$@"; fi
 # shellcheck source=/dev/null
 . "$home/bin/jvm"
 exec "$home/runtime/bin/java" "-Dlabctl.personality=$personality" "$@"

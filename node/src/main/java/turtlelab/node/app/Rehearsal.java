@@ -19,9 +19,6 @@ import turtlelab.node.app.supervisor.Supervisor;
  * asked through each door: the classes that the JVM loads for it go into the AOT cache that the
  * launcher hands to every later start. Only speed depends on it.
  *
- * <p>With the word {@code often}, for packages, nodes are asked so much that the cache also has the
- * profiles of hot methods. That takes 17 s more, too long after each change.
- *
  * <p>A start opens none of the program's jars as long as all its classes are in the cache, so what
  * a start does is played from its first word on.
  */
@@ -32,7 +29,7 @@ public final class Rehearsal {
     public static void main(String[] args) {
         int exit = 1; // The daemon goes on until it is told, and somebody waits for this to end.
         try {
-            rehearse(List.of(args).contains("often") ? Part.OFTEN : Part.EACH);
+            rehearse();
             exit = 0;
         } catch (Exception e) {
             LoggerFactory.getLogger(Rehearsal.class).error("the rehearsal went wrong", e);
@@ -41,11 +38,11 @@ public final class Rehearsal {
         }
     }
 
-    private static void rehearse(Part part) throws Exception {
+    private static void rehearse() throws Exception {
         var folder = Files.createTempDirectory("turtled-rehearsal");
         try {
             var ports = RehearsedNodes.freePorts();
-            play(folder, ports, part);
+            play(folder, ports, Part.EACH);
             play(folder, ports, Part.HEALTH); // reading what is there is practised, too
             playAsDaemon(folder.resolve("daemon"), ports);
         } finally {

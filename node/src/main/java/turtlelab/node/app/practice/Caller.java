@@ -16,10 +16,7 @@ import turtlelab.node.grpc.practice.Practice;
  */
 public final class Caller {
     private static final Duration GRPC = Duration.ofSeconds(30);
-    private static final int FEW_GRPC_CALLS = 100;
-    private static final int GRPC_CALLS = 30_000;
-    private static final Duration HTTP = Duration.ofSeconds(60);
-    private static final int HTTP_REQUESTS = 24_000;
+    private static final int GRPC_CALLS = 100;
     private static final Duration LONGEST = Duration.ofMinutes(3);
 
     private Caller() {}
@@ -29,9 +26,7 @@ public final class Caller {
         /** Until the first node is healthy. */
         HEALTH,
         /** Everything, once. */
-        EACH,
-        /** Everything, and often what clients ask often. */
-        OFTEN
+        EACH
     }
 
     /** Asks the nodes at these URLs; fails when an answer is bad. */
@@ -74,12 +69,7 @@ public final class Caller {
                 case HEALTH -> {}
                 case EACH -> {
                     http.eachKind();
-                    Practice.run(addresses, FEW_GRPC_CALLS, GRPC);
-                }
-                case OFTEN -> {
-                    http.eachKind();
                     Practice.run(addresses, GRPC_CALLS, GRPC);
-                    http.often(HTTP_REQUESTS, HTTP);
                 }
             }
         }
