@@ -1,5 +1,6 @@
 package turtlelab.node.app.compiler;
 
+import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
@@ -40,7 +41,7 @@ final class JavaFlags {
 
     /** The flags of these names, all of the type {@code intx}; none where one is not found. */
     static List<Flag> named(List<String> names) {
-        if (Runtime.version().feature() != KNOWN_JAVA) {
+        if (Runtime.version().feature() != KNOWN_JAVA || ADDRESS.byteSize() != Long.BYTES) {
             return List.of();
         }
         try {
