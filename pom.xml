@@ -29,6 +29,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <java25>${java.home}/bin/java</java25>
 
     <!-- These versions were resolved and run together; Central's mirrors lack some of the others. -->
     <archunit.version>1.4.1</archunit.version>
@@ -379,7 +380,8 @@
           <artifactId>maven-site-plugin</artifactId>
           <version>3.21.0</version>
         </plugin>
-        <!-- A program is its jar and target/lib; the launchers put both on the class path. -->
+        <!-- A program is its jar and target/lib, which the launchers put on the class path: our own
+             modules, and everybody else's as one jar, with which it starts sooner. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-dependency-plugin</artifactId>
@@ -394,10 +396,27 @@
               <configuration>
                 <outputDirectory>${project.build.directory}/lib</outputDirectory>
                 <includeScope>runtime</includeScope>
-                <excludeGroupIds>org.bouncycastle</excludeGroupIds>
+                <includeGroupIds>org.turtlelab</includeGroupIds>
+              </configuration>
+            </execution>
+            <execution>
+              <id>libraries</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>build-classpath</goal>
+              </goals>
+              <configuration>
+                <outputProperty>libraries</outputProperty>
+                <includeScope>runtime</includeScope>
+                <excludeGroupIds>org.turtlelab</excludeGroupIds>
               </configuration>
             </execution>
           </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>exec-maven-plugin</artifactId>
+          <version>3.6.4</version>
         </plugin>
         <!-- Jars of an earlier version must not stay beside their successors. -->
         <plugin>
@@ -416,6 +435,9 @@
                 <filesets>
                   <fileset>
                     <directory>${project.build.directory}/lib</directory>
+                    <excludes>
+                      <exclude>libraries.jar</exclude>
+                    </excludes>
                   </fileset>
                 </filesets>
               </configuration>
@@ -577,10 +599,14 @@
       </build>
     </profile>
     <profile>
-      <id>format-skipped</id>
+      <id>older-java</id>
       <activation>
         <jdk>(,25)</jdk>
       </activation>
+      <properties>
+        <!-- By its name alone, it is that of the toolchain. -->
+        <java25>java</java25>
+      </properties>
       <build>
         <plugins>
           <plugin>
@@ -604,9 +630,6 @@
         </plugins>
       </build>
     </profile>
-    <!-- Bouncy Castle goes into a program's target/lib without its signatures: Java keeps
-         classes of signed jars out of the AOT cache, and hashes a list of 6,000 files at each start.
-         The cache is valid for one modification time of the jar, so that time is fixed. -->
     <profile>
       <id>program</id>
       <activation>
@@ -617,27 +640,26 @@
       <build>
         <plugins>
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>unsigned</id>
+                <id>libraries</id>
                 <phase>package</phase>
                 <goals>
-                  <goal>run</goal>
+                  <goal>exec</goal>
                 </goals>
                 <configuration>
-                  <target>
-                    <property name="jar" value="target/lib/bouncycastle-${bouncycastle.version}.jar"/>
-                    <property name="wanted" value="org/** META-INF/LICENSE*"/>
-                    <mkdir dir="target/lib"/>
-                    <zip destfile="${jar}" level="0" filesonly="true" duplicate="preserve">
-                      <zipfileset src="${org.bouncycastle:bcprov-jdk18on:jar}" includes="${wanted}"/>
-                      <zipfileset src="${org.bouncycastle:bcutil-jdk18on:jar}" includes="${wanted}"/>
-                      <zipfileset src="${org.bouncycastle:bcpkix-jdk18on:jar}" includes="${wanted}"/>
-                    </zip>
-                    <touch file="${jar}" millis="1000000000000"/>
-                  </target>
+                  <executable>${java25}</executable>
+                  <arguments>
+                    <argument>-XX:+UseSerialGC</argument>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-cp</argument>
+                    <argument>${project.basedir}/../join/target/classes</argument>
+                    <argument>turtlelab.join.jar.Libraries</argument>
+                    <argument>${project.build.directory}/lib/libraries.jar</argument>
+                    <argument>${libraries}</argument>
+                  </arguments>
                 </configuration>
               </execution>
             </executions>
