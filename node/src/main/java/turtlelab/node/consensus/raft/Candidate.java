@@ -23,6 +23,14 @@ final class Candidate implements Behaviour {
     private final Set<MemberId> refused = new HashSet<>();
     private @Nullable Candidate earlier;
     private boolean begun;
+    private Rank rank = Rank.ALONE;
+
+    /** Among the candidates of this term whose requests have come. */
+    private enum Rank {
+        ALONE,
+        FIRST,
+        BEHIND
+    }
 
     private Candidate(Core core, Transitions transitions, boolean pre, boolean transfer) {
         this.core = core;
@@ -92,6 +100,25 @@ final class Candidate implements Behaviour {
         }
     }
 
+    /**
+     * Another one stands in this term, so the vote may be split. The one with the best log, else
+     * with the lowest ID, tries again soon. All others wait, or they would meet again.
+     */
+    void rivalledBy(Message.VoteRequest rival) {
+        if (pre || rank == Rank.BEHIND) {
+            return;
+        }
+        var own = core.log.last();
+        boolean isFirst =
+                own.equals(rival.last())
+                        ? core.self().compareTo(rival.from()) < 0
+                        : core.rules.upToDate(own, rival.last());
+        if (!isFirst && rank == Rank.FIRST) {
+            core.timer.reset();
+        }
+        rank = isFirst ? Rank.FIRST : Rank.BEHIND;
+    }
+
     @Override
     public void proposed(Input.Proposed proposal) {
         core.out.refused(proposal.id(), Refusal.NO_LEADER);
@@ -110,6 +137,10 @@ final class Candidate implements Behaviour {
     private void voted(Message.VoteAnswer answer) {
         if (!pre) {
             answered(answer.from(), answer.granted());
+            // Asking first does no harm to a rival who has won after all.
+            if (!answer.granted() && rank == Rank.FIRST && core.config.preVote()) {
+                core.timer.hurry();
+            }
         } else if (earlier != null && answer.granted()) {
             earlier.answered(answer.from(), true);
         }

@@ -261,7 +261,12 @@ public final class Raft {
     private void dispatch(Message message) {
         switch (message) {
             case Message.PreVoteRequest request -> voting.asked(request);
-            case Message.VoteRequest request -> voting.asked(request);
+            case Message.VoteRequest request -> {
+                voting.asked(request);
+                if (role instanceof Candidate candidate) {
+                    candidate.rivalledBy(request);
+                }
+            }
             case Message.PreVoteAnswer answer
                     when answer.granted() && answer.term() != core.term() + 1 -> {}
             default -> role.received(message);
