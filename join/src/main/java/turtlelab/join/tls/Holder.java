@@ -45,12 +45,24 @@ public record Holder(X509Certificate certificate) {
 
     /** Whether it is valid for a name or an address; asks no resolver. */
     public boolean isFor(String host) {
+        if (address(host).isPresent()) {
+            return hasAddress(host);
+        }
+        var wild = host.replaceFirst("^[^.]+[.]", "*.");
+        return names().stream()
+                .anyMatch(it -> it.equalsIgnoreCase(host) || it.equalsIgnoreCase(wild));
+    }
+
+    /** Whether this host is an address, and one of its own. */
+    boolean hasAddress(String host) {
+        return address(host).filter(alternatives(ADDRESS)::contains).isPresent();
+    }
+
+    private static Optional<String> address(String host) {
         try {
-            return alternatives(ADDRESS).contains(InetAddress.ofLiteral(host).getHostAddress());
+            return Optional.of(InetAddress.ofLiteral(host).getHostAddress());
         } catch (IllegalArgumentException _) { // a name
-            var wild = host.replaceFirst("^[^.]+[.]", "*.");
-            return names().stream()
-                    .anyMatch(it -> it.equalsIgnoreCase(host) || it.equalsIgnoreCase(wild));
+            return Optional.empty();
         }
     }
 

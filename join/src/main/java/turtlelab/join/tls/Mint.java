@@ -86,6 +86,12 @@ public final class Mint {
         }
     }
 
+    /** The first certificate takes Java a fifth of a second: has another thread spend it now. */
+    public static void getReady() {
+        var order = new Order("nobody", "", List.of(), Instant.now());
+        Thread.ofPlatform().daemon().name("mint").start(() -> authority(order));
+    }
+
     public static Papers authority(Order order) {
         var keys = newKeys();
         return new Mint(order.subject(), keys).sign(order, keys, true);

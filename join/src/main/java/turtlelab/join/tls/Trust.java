@@ -13,6 +13,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
@@ -171,12 +173,31 @@ public final class Trust extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind, Socket socket)
             throws CertificateException {
-        judgeServer(chain, () -> paths().checkServerTrusted(chain, kind, socket));
+        if (socket instanceof SSLSocket line && hasAddressOf(line.getHandshakeSession(), chain)) {
+            checkServerTrusted(chain, kind);
+        } else {
+            judgeServer(chain, () -> paths().checkServerTrusted(chain, kind, socket));
+        }
     }
 
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String kind, SSLEngine engine)
             throws CertificateException {
-        judgeServer(chain, () -> paths().checkServerTrusted(chain, kind, engine));
+        if (hasAddressOf(engine.getHandshakeSession(), chain)) {
+            checkServerTrusted(chain, kind);
+        } else {
+            judgeServer(chain, () -> paths().checkServerTrusted(chain, kind, engine));
+        }
+    }
+
+    /**
+     * Whether a server's certificate names the very address that was called. The JDK would read all
+     * of the machine's authorities to find that out, so it is asked only about names and strangers.
+     */
+    private boolean hasAddressOf(@Nullable SSLSession call, X509Certificate[] chain) {
+        return file.isPresent()
+                && call != null
+                && call.getPeerHost() != null
+                && new Holder(chain[0]).hasAddress(call.getPeerHost());
     }
 }

@@ -9,6 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.exec.LabFailure;
+import turtlelab.join.tls.Mint;
 import turtlelab.labctl.cert.Bearer;
 import turtlelab.labctl.cli.open.ClientVariables;
 import turtlelab.labctl.cli.open.ExitCodes;
@@ -81,6 +82,9 @@ public final class UpCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (tls) {
+            Mint.getReady();
+        }
         var lab = set.toRaise(secured(options.toRaise(count.or(nodes))));
         var session = options.session();
         try (var progress = session.progress(BROKEN_OFF)) {

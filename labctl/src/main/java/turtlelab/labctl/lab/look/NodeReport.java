@@ -32,7 +32,7 @@ public record NodeReport(
         }
     }
 
-    /** Only whether it is well, by its own word; more is asked of one that says nothing. */
+    /** Only whether it is well, by its own word; of one that says nothing, whether it runs. */
     static NodeReport ofWord(LiveLab lab, NodeSpec node) {
         return switch (lab.client(node).complaintButOfSpace()) {
             case Answer.Given<String>(var words) ->
@@ -42,7 +42,8 @@ public record NodeReport(
                                     node,
                                     words.isEmpty() ? Health.HEALTHY : Health.UNHEALTHY,
                                     words);
-            case Answer.Missing<String> _ -> of(lab, node);
+            case Answer.Missing<String>(var why) ->
+                    without(node, Health.UNREACHABLE, why).withDaemon(lab);
         };
     }
 

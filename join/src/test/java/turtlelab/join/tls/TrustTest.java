@@ -1,0 +1,112 @@
+package turtlelab.join.tls;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Whom a client takes for the server that it has called. */
+@ParameterizedClass
+@EnumSource(TrustTest.Caller.class)
+class TrustTest {
+    private static final String ADDRESS = "127.0.0.1";
+    private static final int NO_CONTENT = 204;
+    private static final int PATIENCE_MILLIS = 30_000;
+
+    /** Java asks a trust in another way for each. */
+    enum Caller {
+        SOCKET,
+        ENGINE
+    }
+
+    @Parameter Caller caller;
+    @TempDir Path folder;
+    private TestAuthority authority;
+
+    @BeforeEach
+    void found() {
+        authority = new TestAuthority(folder);
+    }
+
+    @Test
+    void aCertificateForTheAddressThatWasCalledCounts() throws Exception {
+        assertThat(call(ADDRESS, authority.issue("server", ADDRESS))).isEqualTo(NO_CONTENT);
+    }
+
+    @Test
+    void aCertificateForTheNameThatWasCalledCounts() throws Exception {
+        assertThat(call("localhost", authority.issue("server", "localhost"))).isEqualTo(NO_CONTENT);
+    }
+
+    @Test
+    void oneForAnotherAddressDoesNot() {
+        refuses(ADDRESS, authority.issue("server", "127.0.0.2"), "not for this host");
+    }
+
+    @Test
+    void oneForTheAddressDoesNotCountForItsName() {
+        refuses("localhost", authority.issue("server", ADDRESS), "not for this host");
+    }
+
+    @Test
+    void theRightAddressDoesNotMakeUpForAnotherAuthority() throws IOException {
+        var other = new TestAuthority(Files.createDirectory(folder.resolve("other")));
+        refuses(ADDRESS, other.issue("server", ADDRESS), "unknown authority");
+    }
+
+    @Test
+    void theRightAddressDoesNotMakeUpForAge() {
+        refuses(ADDRESS, authority.issue("server", Duration.ofHours(-1), ADDRESS), "has expired");
+    }
+
+    private void refuses(String host, TlsFiles server, String why) {
+        assertThatThrownBy(() -> call(host, server))
+                .isInstanceOf(IOException.class)
+                .hasMessageContaining(why);
+    }
+
+    private int call(String host, TlsFiles papers) throws Exception {
+        var server =
+                HttpsServer.create(new InetSocketAddress(InetAddress.ofLiteral(ADDRESS), 0), 0);
+        server.setHttpsConfigurator(new HttpsConfigurator(papers.read().context()));
+        server.createContext("/", it -> it.sendResponseHeaders(NO_CONTENT, -1));
+        server.start();
+        try {
+            var url = URI.create("https://%s:%d/".formatted(host, server.getAddress().getPort()));
+            var tls = new TlsFiles("", "", authority.file()).read();
+            return caller == Caller.SOCKET ? bySocket(url, tls) : byEngine(url, tls);
+        } finally {
+            server.stop(0);
+        }
+    }
+
+    private static int bySocket(URI url, Tls tls) throws IOException {
+        var connection = tls.open(url);
+        connection.setReadTimeout(PATIENCE_MILLIS);
+        return connection.getResponseCode();
+    }
+
+    private static int byEngine(URI url, Tls tls) throws Exception {
+        var request = HttpRequest.newBuilder(url).timeout(Duration.ofMillis(PATIENCE_MILLIS));
+        try (var http = HttpClient.newBuilder().sslContext(tls.context()).build()) {
+            return http.send(request.build(), BodyHandlers.discarding()).statusCode();
+        }
+    }
+}
