@@ -108,6 +108,10 @@ public final class Bench {
         for (int round = 1; round <= plan.rounds(); round++) {
             load(labs, round);
         }
+        for (var lab : labs.entrySet()) {
+            int elections = lab.getValue().elections();
+            results.add(BenchLab.ELECTIONS, lab.getKey(), Results.Unit.TIMES, elections);
+        }
         for (int round = 1; round <= plan.rounds(); round++) { // last: whoever restarts is cold
             for (var lab : labs.entrySet()) {
                 disturb(round, lab.getKey(), lab.getValue());

@@ -19,11 +19,14 @@ import turtlelab.labctl.render.Progress;
 final class BenchLab implements AutoCloseable {
 
     static final int NODES = 3;
+    static final String ELECTIONS = "elections under load";
     private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
     private final SpareLab spare;
     private final LiveLab lab;
     private double startMillis;
+    private double startCpuMillis;
+    private long firstTerm;
 
     private BenchLab(SpareLab spare, boolean tls) {
         this.spare = spare;
@@ -46,6 +49,8 @@ final class BenchLab implements AutoCloseable {
             long begin = lab.time().nanos();
             new Up(lab, Progress.silent(), START_LIMIT).run();
             startMillis = (lab.time().nanos() - begin) / 1e6;
+            startCpuMillis = cpuMillis() / NODES;
+            firstTerm = term();
         } catch (RuntimeException | InterruptedException e) {
             close();
             throw e;
@@ -58,9 +63,12 @@ final class BenchLab implements AutoCloseable {
 
     /** The node that leads now. */
     NodeSpec leader() throws InterruptedException {
+        return leading().node();
+    }
+
+    private NodeReport leading() throws InterruptedException {
         return Look.settled(lab)
                 .leader()
-                .map(NodeReport::node)
                 .orElseThrow(
                         () ->
                                 new LabFailure(
@@ -79,6 +87,20 @@ final class BenchLab implements AutoCloseable {
     /** How long it took from nothing to a healthy cluster. */
     double startMillis() {
         return startMillis;
+    }
+
+    /** The processor time that one node took until then. */
+    double startCpuMillis() {
+        return startCpuMillis;
+    }
+
+    /** How many there were since the cluster was first healthy. */
+    int elections() throws InterruptedException {
+        return Math.toIntExact(term() - firstTerm);
+    }
+
+    private long term() throws InterruptedException {
+        return leading().status().orElseThrow().term();
     }
 
     /** The processor time that all nodes have taken so far. */

@@ -68,7 +68,7 @@ public final class ColdBench {
 
     private void play(Course course, Engine engine, BenchLab lab) throws InterruptedException {
         results.add("time to healthy", engine, MILLIS, lab.startMillis());
-        results.add("CPU of a node's start", engine, MILLIS, lab.cpuMillis() / BenchLab.NODES);
+        results.add("CPU of a node's start", engine, MILLIS, lab.startCpuMillis());
         var targets = lab.targets();
         for (var leg : course.legs()) {
             progress.note("  " + leg.name());
@@ -79,5 +79,6 @@ public final class ColdBench {
             var cost = "%d-%d s: CPU per 1000".formatted(leg.from(), leg.to());
             results.add(cost, engine, MILLIS, (lab.cpuMillis() - before) * 1000 / requests);
         }
+        results.add(BenchLab.ELECTIONS, engine, Results.Unit.TIMES, lab.elections());
     }
 }

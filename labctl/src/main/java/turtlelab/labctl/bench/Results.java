@@ -1,6 +1,7 @@
 package turtlelab.labctl.bench;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
@@ -19,7 +20,10 @@ public final class Results {
     enum Unit {
         PER_SECOND("/s"),
         MILLISECONDS("ms"),
-        MEGABYTES("MB");
+        MEGABYTES("MB"),
+
+        /** Of what should never happen: a median would hide it, so all rounds are added. */
+        TIMES("in all");
 
         private final String sign;
 
@@ -64,13 +68,23 @@ public final class Results {
         return new String[] {
             name,
             engine.word(),
-            String.format(Locale.ROOT, "%.0f", median(runs, Measured::perSecond)),
+            String.format(Locale.ROOT, "%.0f", figure(row, runs)),
             row.unit().sign,
             timed ? millis(median(runs, Measured::p50Nanos)) : "",
             timed ? millis(median(runs, Measured::p99Nanos)) : "",
             timed ? String.valueOf(runs.stream().mapToLong(Measured::errors).sum()) : "",
-            String.format(Locale.ROOT, "%.2f", ratio(row, engine)),
+            hasRatio(row) ? String.format(Locale.ROOT, "%.2f", ratio(row, engine)) : "",
         };
+    }
+
+    private static double figure(Row row, List<Measured> runs) {
+        return row.unit() == Unit.TIMES
+                ? runs.stream().mapToDouble(Measured::perSecond).sum()
+                : median(runs, Measured::perSecond);
+    }
+
+    private static boolean hasRatio(Row row) {
+        return row.unit() != Unit.TIMES;
     }
 
     private static double ratio(Row row, Engine engine) {
@@ -79,24 +93,28 @@ public final class Results {
         return median(runs, Measured::perSecond) / median(base, Measured::perSecond);
     }
 
-    /** The same as one JSON array. */
+    /** The same as one JSON array, with the figure of each round. */
     public String json() {
         var array = JsonNodeFactory.instance.arrayNode();
         rows.forEach(
                 (name, row) ->
-                        row.runs()
-                                .forEach(
-                                        (engine, runs) -> {
-                                            var json = array.addObject();
-                                            json.put("load", name);
-                                            json.put("engine", engine.word());
-                                            json.put("unit", row.unit().sign);
-                                            json.put("median", median(runs, Measured::perSecond));
-                                            json.put("p50Nanos", median(runs, Measured::p50Nanos));
-                                            json.put("p99Nanos", median(runs, Measured::p99Nanos));
-                                            json.put("ratio", ratio(row, engine));
-                                        }));
+                        row.runs().keySet().forEach(it -> fill(array.addObject(), name, row, it)));
         return array.toPrettyString();
+    }
+
+    private static void fill(ObjectNode json, String name, Row row, Engine engine) {
+        var runs = row.runs().getOrDefault(engine, List.of());
+        json.put("load", name);
+        json.put("engine", engine.word());
+        json.put("unit", row.unit().sign);
+        json.put("median", figure(row, runs));
+        json.put("p50Nanos", median(runs, Measured::p50Nanos));
+        json.put("p99Nanos", median(runs, Measured::p99Nanos));
+        if (hasRatio(row)) {
+            json.put("ratio", ratio(row, engine));
+        }
+        var rounds = json.putArray("rounds");
+        runs.forEach(it -> rounds.add(it.perSecond()));
     }
 
     private static String millis(double nanos) {

@@ -24,6 +24,17 @@ class ResultsTest {
     }
 
     @Test
+    void oneElectionInThreeRoundsIsShownAndHasNoRatio() {
+        for (int elections : new int[] {0, 1, 0}) {
+            results.add("elections", Engine.TURTLED, Results.Unit.TIMES, elections);
+            results.add("elections", Engine.ETCD, Results.Unit.TIMES, 0);
+        }
+        assertThat(results.table(200).stream().map(line -> line.replaceAll(" +", " ").strip()))
+                .endsWith("elections turtled 1 in all", "elections etcd 0 in all");
+        assertThat(results.json()).contains("[ 0.0, 1.0, 0.0 ]").doesNotContain("ratio");
+    }
+
+    @Test
     void jsonHasTheSameFigures() {
         results.add("failover gap", Engine.ETCD, Results.Unit.MILLISECONDS, 1500);
         assertThat(results.json())
