@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import java.util.Locale;
 import java.util.Optional;
@@ -31,9 +30,13 @@ public final class EventJson {
     private EventJson() {}
 
     public static String write(Seen seen) {
-        var json = JSON.createObjectNode().put("type", type(seen.event().getClass()));
-        json.put("at", seen.at()).setAll(JSON.<ObjectNode>valueToTree(seen.event()));
-        return json.toString();
+        try {
+            var fields = JSON.writeValueAsString(seen.event()).substring(1);
+            var head = "{\"type\":\"" + type(seen.event().getClass()) + "\",\"at\":" + seen.at();
+            return head + (fields.length() == 1 ? "" : ",") + fields;
+        } catch (JsonProcessingException e) {
+            throw new IllegalStateException("events are plain records", e);
+        }
     }
 
     /** Empty for a line that is cut, or of a kind that this release does not know. */

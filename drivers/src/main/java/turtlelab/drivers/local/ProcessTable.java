@@ -1,11 +1,13 @@
 package turtlelab.drivers.local;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LocalShell;
@@ -13,6 +15,8 @@ import turtlelab.drivers.local.ProcessIdentity.Stat;
 
 /** This machine's processes: {@code /proc} where there is one, else Java and {@code ps}. */
 final class ProcessTable {
+
+    private static final Pattern RESIDENT = Pattern.compile("\nVmRSS:\\s*(\\d+)");
 
     private final Path proc;
 
@@ -86,12 +90,11 @@ final class ProcessTable {
     }
 
     private long resident(ProcessIdentity identity) {
-        try (var lines = Files.lines(proc.resolve(identity.pid() + "/status"))) {
-            return lines.filter(line -> line.startsWith("VmRSS:"))
-                    .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
-                    .findFirst()
-                    .orElse(0);
-        } catch (IOException | UncheckedIOException _) { // it went while we read
+        try {
+            var status = Files.readString(proc.resolve(identity.pid() + "/status"), ISO_8859_1);
+            var size = RESIDENT.matcher(status);
+            return size.find() ? Long.parseLong(size.group(1)) * 1024 : 0;
+        } catch (IOException _) { // it went while we read
             return 0;
         }
     }

@@ -14,13 +14,16 @@ public record Sight(Standing standing, Timing timing, Tail log, Map<String, Stri
     public static final String QUESTION = "look";
 
     /**
-     * Asks for all, but not before there is news: while the node commits entries in the same role,
-     * it keeps the answer back for most of a second.
+     * Asks for the last {@link #RACE} entries, but not before there is news: while the node commits
+     * entries in the same role, it keeps the answer back for most of a second.
      */
     public static final String WHEN_NEWS = QUESTION + " out";
 
     /** At most so many entries are shown. */
     public static final int ENTRIES = 64;
+
+    /** So many new ones at one look are more than an eye can follow, or a page can show. */
+    public static final int RACE = 16;
 
     /** Asks for the entries behind this one, or for the last ones where the node lacks it. */
     public static String question(long index, long term) {

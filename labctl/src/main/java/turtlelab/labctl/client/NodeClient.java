@@ -76,9 +76,10 @@ public final class NodeClient {
         return url;
     }
 
-    /** Its figures, as Prometheus reads them. */
-    public Answer<String> metrics() {
-        return ask(request("/metrics").GET(), response -> new Answer.Given<>(response.body()));
+    /** A page of Prometheus with the figure of this name; etcd's has all others, too. */
+    public Answer<String> metrics(String name) {
+        var request = request("/metrics?name%5B%5D=" + name).GET();
+        return ask(request, response -> new Answer.Given<>(response.body()));
     }
 
     /** What the v2 API says of this key, which begins with a slash. */

@@ -56,7 +56,8 @@ final class LensSource implements Source {
             try {
                 while (true) {
                     lens.ask(teller.question(lab.time().nanos()));
-                    teller.tell(await(lens), lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                    teller.tell(
+                            await(lens, node), lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
                     report(node, teller);
                     lab.time().pause(teller.pause());
                 }
@@ -76,12 +77,12 @@ final class LensSource implements Source {
         }
     }
 
-    private static Sight await(LensLine lens) throws IOException {
+    private Sight await(LensLine lens, NodeSpec node) throws IOException {
         while (true) {
             try {
                 return lens.answer(PATIENCE);
             } catch (SocketTimeoutException _) {
-                // It is paused; a new call would only queue up.
+                tempo.disturbs(node.name()); // it is paused; a new call would only queue up
             }
         }
     }

@@ -18,6 +18,9 @@ public final class Motion {
      */
     public static List<Source> sources(Supplier<LiveLab> lab, Tempo tempo) {
         return List.of(
-                new LensSource(lab, tempo), new RelaySource(lab), new ClockSource(lab, tempo));
+                new LensSource(lab, tempo),
+                new RelaySource(lab, tempo),
+                new ClockSource(lab, tempo),
+                new FolderBell(lab.get().folder().path(), tempo::stir));
     }
 }

@@ -20,7 +20,7 @@ import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.warden.GateLine;
 
 /** Follows the messages and bytes at the lab's relays, through whichever warden lives. */
-record RelaySource(Supplier<LiveLab> lab) implements Source {
+record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
 
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final Duration AGAIN = Duration.ofMillis(500);
@@ -35,7 +35,7 @@ record RelaySource(Supplier<LiveLab> lab) implements Source {
                     var news = gate.news();
                     boolean races = races(news);
                     tell(races ? sample(news) : news, held, listener);
-                    lab.get().time().pause(races ? AGAIN : LOOK);
+                    pause(races);
                 }
             } catch (IOException _) { // there is no warden, and what he held has gone with him
                 if (!Thread.currentThread().isInterrupted()) {
@@ -43,6 +43,14 @@ record RelaySource(Supplier<LiveLab> lab) implements Source {
                 }
             }
             lab.get().time().pause(AGAIN);
+        }
+    }
+
+    private void pause(boolean races) throws InterruptedException {
+        if (races && tempo.isFlood()) { // ends with the flood, and so with any election
+            tempo.pause(LOOK);
+        } else {
+            lab.get().time().pause(races ? AGAIN : LOOK);
         }
     }
 

@@ -14,7 +14,6 @@ import turtlelab.join.motion.Sight;
 /** Makes events of the sights of one node's daemon, no more often than a picture needs them. */
 final class SightTeller {
 
-    private static final int RACE = 16;
     private static final int FLOOD_A_SECOND = 500;
 
     private final String node;
@@ -146,7 +145,7 @@ final class SightTeller {
                 log.entries().stream()
                         .map(it -> new Event.Entry(it.index(), it.term(), it.kind(), it.key()))
                         .toList();
-        races = !tail.isEmpty() && fresh.size() >= RACE;
+        races = !tail.isEmpty() && fresh.size() >= Sight.RACE;
         keep(fresh, log.last());
         var now = List.of(log.last(), log.commit(), log.applied());
         if (whole || !fresh.isEmpty() || !now.equals(marks)) {

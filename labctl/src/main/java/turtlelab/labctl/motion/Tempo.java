@@ -1,9 +1,7 @@
 package turtlelab.labctl.motion;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +10,10 @@ import turtlelab.join.base.Clock;
 /**
  * The clock of all who look at a lab again and again. While a flood of writes keeps every node
  * busy, their pauses are longer, so that the processors work for the cluster. Whatever disturbs the
- * flood ends all those pauses at once.
+ * flood or changes the lab ends all those pauses at once.
  */
 public final class Tempo implements Clock {
-    private static final int STRETCH = 6;
+    private static final int STRETCH = 30;
     private static final Duration MOST_MORE = Duration.ofSeconds(5);
 
     /** One cause has many effects, and they are not all there at once. */
@@ -50,7 +48,7 @@ public final class Tempo implements Clock {
     /** How much longer than asked for a pause is now. */
     synchronized Duration extension(Duration length) {
         return isFlood()
-                ? Collections.min(List.of(length.multipliedBy(STRETCH - 1), MOST_MORE))
+                ? Duration.ofNanos(Math.min(length.toNanos() * (STRETCH - 1), MOST_MORE.toNanos()))
                 : Duration.ZERO;
     }
 
@@ -67,6 +65,11 @@ public final class Tempo implements Clock {
     /** This node is calm, has changed its role, or is gone. */
     synchronized void disturbs(String node) {
         flooded.remove(node);
+        stir();
+    }
+
+    /** Something may have changed: all shall look. */
+    synchronized void stir() {
         disturbedAt = time.nanos();
         disturbance.countDown();
         disturbance = new CountDownLatch(1);

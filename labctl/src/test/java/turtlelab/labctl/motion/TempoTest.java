@@ -23,9 +23,9 @@ class TempoTest {
     }
 
     @Test
-    void aFloodMakesPausesSixTimesAsLongButNotBeyondMeasure() {
+    void aFloodMakesPausesThirtyTimesAsLongButNotBeyondMeasure() {
         flood();
-        assertThat(tempo.extension(LOOK)).hasMillis(500);
+        assertThat(tempo.extension(LOOK)).hasMillis(2900);
         assertThat(tempo.extension(Duration.ofSeconds(3))).hasSeconds(5);
     }
 
@@ -37,6 +37,15 @@ class TempoTest {
         assertThat(tempo.extension(LOOK)).isZero();
         time.pause(LOOK);
         assertThat(tempo.extension(LOOK)).isPositive();
+    }
+
+    @Test
+    void aChangeOfTheLabKeepsAllAlertThoughTheFloodGoesOn() {
+        flood();
+        tempo.stir();
+        assertThat(tempo.isFlood()).isFalse();
+        time.pause(Duration.ofSeconds(2));
+        assertThat(tempo.isFlood()).isTrue();
     }
 
     @Test

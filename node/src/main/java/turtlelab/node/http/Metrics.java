@@ -38,7 +38,8 @@ final class Metrics {
     }
 
     void serve(Context request) throws IOException {
-        request.contentType("text/plain; version=0.0.4; charset=utf-8").result(page.text());
+        var text = page.text(request.queryParams("name[]"));
+        request.contentType("text/plain; version=0.0.4; charset=utf-8").result(text);
     }
 
     private void proposals(Vitals vitals) {

@@ -42,7 +42,7 @@ public record Lens(RaftConsensus engine, Replica replica) {
         }
         if (question.equals(Sight.WHEN_NEWS)) {
             Routine.await(() -> Routine.of(engine.status()), Clock.SYSTEM);
-            return Conversation.line(sight(look(Sight.ENTRIES), LogPosition.ORIGIN, followsLab));
+            return Conversation.line(sight(look(Sight.RACE), LogPosition.ORIGIN, followsLab));
         }
         var words = QUESTION.matcher(question);
         if (!words.matches()) {

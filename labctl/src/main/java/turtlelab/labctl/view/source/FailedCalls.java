@@ -12,8 +12,10 @@ import turtlelab.join.base.Json;
 
 /** The calls of clients that a node has answered with an error, read from its metrics. */
 final class FailedCalls {
+    static final String FIGURE = "grpc_server_handled_total";
+
     private static final Pattern COUNTER =
-            Pattern.compile("grpc_server_handled_total\\{(.*grpc_type=\"unary\".*)} (\\S+)");
+            Pattern.compile(FIGURE + "\\{(.*grpc_type=\"unary\".*)} (\\S+)");
     private static final Pattern CODE = Pattern.compile("grpc_code=\"(\\w+)\"");
     private static final Pattern METHOD = Pattern.compile("grpc_method=\"(\\w+)\"");
 

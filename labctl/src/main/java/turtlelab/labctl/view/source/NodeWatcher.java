@@ -60,7 +60,7 @@ final class NodeWatcher implements AutoCloseable {
         rounds.add(
                 "figures",
                 () -> {
-                    var page = lab.get().client(node).metrics().found();
+                    var page = lab.get().client(node).metrics(FailedCalls.FIGURE).found();
                     page.ifPresent(it -> listener.accept(List.copyOf(failures.since(it))));
                     return FIGURES;
                 });

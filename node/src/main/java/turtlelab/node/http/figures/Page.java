@@ -10,8 +10,10 @@ import io.prometheus.metrics.model.snapshots.HistogramSnapshot;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import turtlelab.node.base.Durations;
@@ -102,10 +104,12 @@ public final class Page {
                 });
     }
 
-    /** The whole page in Prometheus' text form. */
-    public String text() throws IOException {
+    /** The figures of these names in Prometheus' text form; without a name, all. */
+    public String text(List<String> names) throws IOException {
         var page = new ByteArrayOutputStream();
-        WRITER.write(page, registry.scrape());
+        Predicate<String> isWanted =
+                it -> names.isEmpty() || names.contains(it) || names.contains(it + "_total");
+        WRITER.write(page, registry.scrape(isWanted));
         return GoNumbers.in(
                 UNENDED.matcher(page.toString(StandardCharsets.UTF_8)).replaceAll("$1"));
     }

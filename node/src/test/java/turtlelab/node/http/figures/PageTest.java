@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.prometheus.metrics.core.metrics.Histogram;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -31,7 +32,9 @@ class PageTest {
     })
     void aNumberIsWrittenAsGoWritesIt(double number, String text) throws IOException {
         page.gauge("pond_depth", "At most 2.0", () -> number);
-        assertThat(page.text()).contains("At most 2.0\n").endsWith("\npond_depth " + text + "\n");
+        assertThat(page.text(List.of()))
+                .contains("At most 2.0\n")
+                .endsWith("\npond_depth " + text + "\n");
     }
 
     @Test
@@ -44,11 +47,21 @@ class PageTest {
                 .register(registry)
                 .labelValues("3.0")
                 .observe(1);
-        assertThat(page.text())
+        assertThat(page.text(List.of()))
                 .contains(
                         "dive_bucket{role=\"3.0\",le=\"0.0001\"} 0\n",
                         "dive_bucket{role=\"3.0\",le=\"1\"} 1\n",
                         "dive_bucket{role=\"3.0\",le=\"+Inf\"} 1\n",
                         "dive_sum{role=\"3.0\"} 1\n");
+    }
+
+    @Test
+    void whoNamesFiguresGetsNoOthers() throws IOException {
+        page.gauge("pond_depth", "Deep", () -> 1);
+        page.gauge("pond_width", "Wide", () -> 2);
+        page.counter("frogs_total", "Seen", () -> 3);
+        assertThat(page.text(List.of("pond_depth", "frogs_total")))
+                .contains("pond_depth 1", "frogs_total 3")
+                .doesNotContain("pond_width");
     }
 }
