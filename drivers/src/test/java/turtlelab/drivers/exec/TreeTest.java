@@ -2,9 +2,13 @@ package turtlelab.drivers.exec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 class TreeTest {
@@ -25,5 +29,35 @@ class TreeTest {
     void whatIsNotThereIsGone() {
         Tree.remove(folder.resolve("nothing"));
         assertThat(folder.resolve("nothing")).doesNotExist();
+    }
+
+    @Test
+    @Timeout(60)
+    void aFolderGoesThoughSomebodyWritesHisFileAnewMeanwhile() throws Exception {
+        var kept = Files.createDirectory(folder.resolve("kept"));
+        for (int i = 0; i < 2000; i++) { // removing them gives the writer his time
+            Files.createFile(kept.resolve("a" + i));
+        }
+        var story = Files.createFile(kept.resolve("story"));
+        var writer = new FutureTask<>(() -> writeAnew(story));
+        Thread.ofPlatform().daemon().start(writer);
+
+        Tree.remove(kept);
+
+        var _ = writer.get();
+        assertThat(kept).doesNotExist();
+    }
+
+    /** Returns whether the folder was still there. */
+    private static boolean writeAnew(Path file) throws IOException {
+        while (Files.exists(file)) {
+            Thread.onSpinWait();
+        }
+        try {
+            Files.createFile(file);
+            return true;
+        } catch (NoSuchFileException _) {
+            return false;
+        }
     }
 }

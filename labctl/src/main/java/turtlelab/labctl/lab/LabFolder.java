@@ -139,6 +139,7 @@ public final class LabFolder {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+        Tree.remove(kept()); // a view may have begun its story anew meanwhile
         removeIfEmpty();
     }
 
