@@ -8,4 +8,9 @@ public interface BoltSink {
     void bucket(Bytes name) throws IOException;
 
     void entry(Bytes key, Bytes value) throws IOException;
+
+    /** The same, for a sink that can do with fewer copies. */
+    default void entry(Bytes key, Value value) throws IOException {
+        entry(key, value.encoded());
+    }
 }

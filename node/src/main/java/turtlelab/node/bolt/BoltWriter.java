@@ -3,7 +3,6 @@ package turtlelab.node.bolt;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
@@ -80,15 +79,20 @@ public final class BoltWriter {
 
         @Override
         public void entry(Bytes key, Bytes value) throws IOException {
+            entries.add(key, new Value.Made(value));
+        }
+
+        @Override
+        public void entry(Bytes key, Value value) throws IOException {
             entries.add(key, value);
         }
 
         @Override
-        public long put(int count, LongFunction<ByteBuffer> node) throws IOException {
+        public long put(int count, TreeWriter.Node node) throws IOException {
             var id = next;
             next += count;
             if (output != null) {
-                output.write(node.apply(id));
+                output.write(node.at(id));
             }
             return id;
         }
@@ -96,7 +100,8 @@ public final class BoltWriter {
         private void finishBucket() throws IOException {
             if (!name.isEmpty()) {
                 var head = ByteBuffer.allocate(BoltFile.BUCKET_HEAD).order(ByteOrder.LITTLE_ENDIAN);
-                buckets.add(name, Bytes.wrap(head.putLong(entries.finish()).array()));
+                head.putLong(entries.finish());
+                buckets.add(name, new Value.Made(Bytes.wrap(head.array())));
             }
         }
     }

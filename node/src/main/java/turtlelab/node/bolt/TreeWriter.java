@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
@@ -19,6 +18,8 @@ final class TreeWriter {
     /** bbolt ends its program when it tidies below a branch that has a single child. */
     private static final int FEWEST_CHILDREN = 2;
 
+    private static final Value NO_VALUE = new Value.Made(Bytes.EMPTY);
+
     private final Space space;
     private final short kind;
     private final int flags;
@@ -29,10 +30,15 @@ final class TreeWriter {
     /** Where nodes go. */
     interface Space {
         /** Takes the next so many pages, to be made only if needed; gives the first's number. */
-        long put(int pages, LongFunction<ByteBuffer> content) throws IOException;
+        long put(int pages, Node content) throws IOException;
     }
 
-    private record Element(Bytes key, Bytes value, long child) {
+    /** Makes the pages of a node, once their number is known. */
+    interface Node {
+        ByteBuffer at(long id) throws IOException;
+    }
+
+    private record Element(Bytes key, Value value, long child) {
         int bytes() {
             return Page.ELEMENT + key.length() + value.length();
         }
@@ -49,7 +55,7 @@ final class TreeWriter {
         this.flags = flags;
     }
 
-    void add(Bytes key, Bytes value) throws IOException {
+    void add(Bytes key, Value value) throws IOException {
         if (key.compareTo(held.isEmpty() ? Bytes.EMPTY : held.getLast().key()) <= 0) {
             throw new IllegalArgumentException("the key " + key + " is empty or out of order");
         }
@@ -84,7 +90,7 @@ final class TreeWriter {
             above = new TreeWriter(space, Page.BRANCH, 0);
         }
         var parent = above;
-        parent.add(new Element(node.getFirst().key(), Bytes.EMPTY, write(node)));
+        parent.add(new Element(node.getFirst().key(), NO_VALUE, write(node)));
         return parent;
     }
 
@@ -93,7 +99,7 @@ final class TreeWriter {
         return space.put(pages, id -> filled(Page.blank(id, kind, node.size(), pages), node));
     }
 
-    private ByteBuffer filled(ByteBuffer page, List<Element> node) {
+    private ByteBuffer filled(ByteBuffer page, List<Element> node) throws IOException {
         var keyAt = Page.HEAD + node.size() * Page.ELEMENT;
         for (var it : node) {
             var distance = keyAt - page.position();
@@ -105,7 +111,9 @@ final class TreeWriter {
             }
             keyAt += it.bytes() - Page.ELEMENT;
         }
-        node.forEach(it -> page.put(it.key().raw()).put(it.value().raw()));
+        for (var it : node) {
+            it.value().putInto(page.put(it.key().raw()));
+        }
         return page.clear();
     }
 

@@ -43,7 +43,7 @@ final class Keys {
         while (versions.next()) {
             var version = Version.of(versions.key(), versions.value());
             newest = Packed.mainOf(version.packed());
-            bucket.entry(RevisionKey.of(version.packed()), message(version).encoded());
+            bucket.entry(RevisionKey.of(version.packed()), message(version));
         }
         if (revision > newest) {
             bucket.entry(RevisionKey.of(Packed.revision(revision, 0, true)), Bytes.EMPTY);

@@ -5,13 +5,15 @@ import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.WireFormat;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.Damaged;
+import turtlelab.node.bolt.Value;
 
 /** A message of protobuf, as etcd's entries are: numbered fields, each a number or bytes. */
-final class Message {
+final class Message implements Value {
     /** Far more than a role has permissions; each field takes memory, however short it is. */
     private static final int MOST_FIELDS = 1 << 20;
 
@@ -87,13 +89,18 @@ final class Message {
         return fields.stream().filter(it -> it.id() == id).map(Field::bytes).toList();
     }
 
-    Bytes encoded() throws IOException {
+    @Override
+    public int length() {
         var size = 0;
         for (var field : fields) {
             size += field.size();
         }
-        var bytes = new byte[size];
-        var out = CodedOutputStream.newInstance(bytes);
+        return size;
+    }
+
+    @Override
+    public void putInto(ByteBuffer page) throws IOException {
+        var out = CodedOutputStream.newInstance(page);
         for (var field : fields) {
             if (field.isNumber()) {
                 out.writeInt64(field.id(), field.number());
@@ -101,7 +108,7 @@ final class Message {
                 out.writeByteArray(field.id(), field.bytes().raw());
             }
         }
-        return Bytes.wrap(bytes);
+        out.flush();
     }
 
     private Field last(int id) {
