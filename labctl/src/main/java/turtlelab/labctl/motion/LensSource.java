@@ -62,7 +62,7 @@ final class LensSource implements Source {
                     lab.time().pause(teller.pause());
                 }
             } finally {
-                tempo.disturbs(node.name());
+                tempo.loses(node.name());
             }
         } catch (IOException | InterruptedException _) {
             return;
@@ -73,7 +73,7 @@ final class LensSource implements Source {
         if (teller.floods()) {
             tempo.floods(node.name());
         } else {
-            tempo.disturbs(node.name());
+            tempo.rests(node.name());
         }
     }
 
@@ -82,7 +82,7 @@ final class LensSource implements Source {
             try {
                 return lens.answer(PATIENCE);
             } catch (SocketTimeoutException _) {
-                tempo.disturbs(node.name()); // it is paused; a new call would only queue up
+                tempo.rests(node.name()); // it is paused; a new call would only queue up
             }
         }
     }

@@ -3,8 +3,6 @@ package turtlelab.labctl.motion;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -24,7 +22,6 @@ record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
 
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final Duration AGAIN = Duration.ofMillis(500);
-    private static final int RACE = 50;
 
     @Override
     public void follow(Consumer<Event> listener) throws InterruptedException {
@@ -33,9 +30,8 @@ record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
             try (var gate = new GateLine(lab.get().lodge())) {
                 while (true) {
                     var news = gate.news();
-                    boolean races = races(news);
-                    tell(races ? sample(news) : news, held, listener);
-                    pause(races);
+                    tell(news, held, listener);
+                    pause(news.races());
                 }
             } catch (IOException _) { // there is no warden, and what he held has gone with him
                 if (!Thread.currentThread().isInterrupted()) {
@@ -52,20 +48,6 @@ record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
         } else {
             lab.get().time().pause(races ? AGAIN : LOOK);
         }
-    }
-
-    /** More passes than an eye can follow: the cluster is busy, and needs the processor. */
-    private static boolean races(Lookout.News news) {
-        var counts = news.flows().stream().flatMap(it -> it.kinds().values().stream());
-        return counts.mapToLong(Long::longValue).sum() >= RACE
-                && news.messages().stream().allMatch(it -> it.fate() == Passing.Fate.PASSED);
-    }
-
-    /** The latest message of each link. */
-    private static Lookout.News sample(Lookout.News news) {
-        var latest = new LinkedHashMap<Link, Passing>();
-        news.messages().forEach(it -> latest.put(it.link(), it));
-        return new Lookout.News(List.copyOf(latest.values()), news.flows());
     }
 
     private void tell(Lookout.News news, Map<Long, Passing> held, Consumer<Event> listener) {

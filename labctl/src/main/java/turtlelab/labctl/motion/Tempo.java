@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import turtlelab.join.base.Clock;
+import turtlelab.join.motion.Stroke;
 
 /**
  * The clock of all who look at a lab again and again. While a flood of writes keeps every node
@@ -21,6 +22,7 @@ public final class Tempo implements Clock {
 
     private final Clock time;
     private final Set<String> flooded = new HashSet<>();
+    private final Set<String> calm = new HashSet<>();
     private CountDownLatch disturbance = new CountDownLatch(1);
     private long disturbedAt;
 
@@ -41,7 +43,9 @@ public final class Tempo implements Clock {
         if (more.isZero()) {
             time.pause(length);
         } else {
-            var _ = next.await(length.plus(more).toNanos(), TimeUnit.NANOSECONDS);
+            var _ =
+                    next.await(
+                            Stroke.after(length.plus(more), time).toNanos(), TimeUnit.NANOSECONDS);
         }
     }
 
@@ -54,23 +58,39 @@ public final class Tempo implements Clock {
 
     /** Whether the nodes do nothing but take a flood of writes. */
     public synchronized boolean isFlood() {
-        return !flooded.isEmpty() && time.since(disturbedAt).compareTo(ALERT) >= 0;
+        return !flooded.isEmpty()
+                && calm.isEmpty()
+                && time.since(disturbedAt).compareTo(ALERT) >= 0;
     }
 
     /** This node commits a flood of writes, and does nothing else. */
     synchronized void floods(String node) {
         flooded.add(node);
+        calm.remove(node);
     }
 
-    /** This node is calm, has changed its role, or is gone. */
-    synchronized void disturbs(String node) {
+    /** This node commits little or nothing, if only for a moment, or has changed its role. */
+    synchronized void rests(String node) {
         flooded.remove(node);
+        if (calm.add(node)) {
+            wake();
+        }
+    }
+
+    /** This node's daemon has ended. */
+    synchronized void loses(String node) {
+        flooded.remove(node);
+        calm.remove(node);
         stir();
     }
 
     /** Something may have changed: all shall look. */
     synchronized void stir() {
         disturbedAt = time.nanos();
+        wake();
+    }
+
+    private void wake() {
         disturbance.countDown();
         disturbance = new CountDownLatch(1);
     }

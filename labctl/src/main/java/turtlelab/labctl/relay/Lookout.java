@@ -2,6 +2,7 @@ package turtlelab.labctl.relay;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -39,7 +40,26 @@ public final class Lookout {
     }
 
     /** What a reader has not seen yet. */
-    public record News(List<Passing> messages, List<Flow> flows) {}
+    public record News(List<Passing> messages, List<Flow> flows) {
+        private static final int RACE = 50;
+
+        /** More passes than an eye can follow: the cluster is busy, and needs the processor. */
+        public boolean races() {
+            var counts = flows.stream().flatMap(it -> it.kinds().values().stream());
+            return counts.mapToLong(Long::longValue).sum() >= RACE
+                    && messages.stream().allMatch(it -> it.fate() == Passing.Fate.PASSED);
+        }
+
+        /** Of a race, only the latest message of each link. */
+        public News forTheEye() {
+            if (!races()) {
+                return this;
+            }
+            var latest = new LinkedHashMap<Link, Passing>();
+            messages.forEach(it -> latest.put(it.link(), it));
+            return new News(List.copyOf(latest.values()), flows);
+        }
+    }
 
     /**
      * Nobody watches yet.

@@ -63,7 +63,7 @@ final class Gatekeeper implements Reception.Clerk {
     /** The first news are of the messages that wait already. */
     private Lookout.News news() {
         if (reader != null) {
-            return reader.news();
+            return reader.news().forTheEye();
         }
         reader = gate.lookout().watch();
         return new Lookout.News(gate.state().held(), List.of());

@@ -30,9 +30,20 @@ class TempoTest {
     }
 
     @Test
-    void oneNodeThatIsNotFloodedKeepsAllAlertForTwoSeconds() {
+    void oneNodeThatIsNotFloodedKeepsAllAlertUntilItIsAgain() {
         flood();
-        tempo.disturbs("turtle2");
+        tempo.rests("turtle2");
+        time.pause(Duration.ofMinutes(1));
+        assertThat(tempo.isFlood()).isFalse();
+        tempo.floods("turtle2");
+        assertThat(tempo.isFlood()).isTrue();
+    }
+
+    @Test
+    void aNodeThatEndsKeepsAllAlertForTwoSeconds() {
+        flood();
+        tempo.rests("turtle2");
+        tempo.loses("turtle2");
         time.pause(Duration.ofMillis(1900));
         assertThat(tempo.extension(LOOK)).isZero();
         time.pause(LOOK);
@@ -56,7 +67,7 @@ class TempoTest {
         while (thread.getState() != Thread.State.TIMED_WAITING) {
             Thread.onSpinWait();
         }
-        tempo.disturbs("turtle1");
+        tempo.rests("turtle1");
         assertThat(pause.get()).isTrue();
     }
 

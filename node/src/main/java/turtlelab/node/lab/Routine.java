@@ -4,25 +4,27 @@ import java.io.InterruptedIOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import turtlelab.join.base.Clock;
+import turtlelab.join.motion.Stroke;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Role;
 import turtlelab.node.consensus.Status;
 
 /** Where a node stands in its work. That it commits more of the same is no news to its lab. */
 record Routine(Role role, long term, MemberId leader, long commit) {
-    private static final Duration STEP = Duration.ofMillis(80);
-    private static final int STEPS = 8;
+    private static final Duration STEP = Duration.ofMillis(140);
 
     static Routine of(Status status) {
         return new Routine(status.role(), status.term(), status.leader(), status.commitIndex());
     }
 
-    /** Returns when the node's role changes or its commits stop, and else after 640 ms. */
+    /** Returns when the node's role changes or its commits stop, and else at a {@link Stroke}. */
     static void await(Supplier<Routine> node, Clock time) throws InterruptedIOException {
         var before = node.get();
-        for (int i = 0; i < STEPS; i++) {
-            try {
-                time.pause(STEP);
+        var begin = time.nanos();
+        var length = Stroke.after(STEP, time);
+        for (var steps = length.dividedBy(STEP); steps > 0; steps--) {
+            try { // equal parts, since a short one would see no commit
+                time.pause(length.minus(time.since(begin)).dividedBy(steps));
             } catch (InterruptedException _) {
                 throw new InterruptedIOException("interrupted");
             }

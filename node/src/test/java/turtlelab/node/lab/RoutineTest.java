@@ -3,6 +3,7 @@ package turtlelab.node.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.time.Duration;
 import java.util.function.LongFunction;
 import org.junit.jupiter.api.Test;
 import turtlelab.join.base.HandClock;
@@ -14,17 +15,29 @@ class RoutineTest {
 
     @Test
     void aNodeThatOnlyCommitsIsLeftAloneForMostOfASecond() throws IOException {
-        assertThat(waited(millis -> leading(2, millis))).isEqualTo(640);
+        assertThat(waited(millis -> leading(2, millis))).isEqualTo(720);
+    }
+
+    @Test
+    void nodesThatAreAskedAtDifferentTimesAnswerTogether() throws IOException {
+        time.pause(Duration.ofMillis(333));
+        assertThat(waited(millis -> leading(2, millis))).isEqualTo(720);
+    }
+
+    @Test
+    void aStrokeThatIsTooNearToSeeACommitIsLeftOut() throws IOException {
+        time.pause(Duration.ofMillis(700));
+        assertThat(waited(millis -> leading(2, millis))).isEqualTo(1440);
     }
 
     @Test
     void commitsThatStopAreNews() throws IOException {
-        assertThat(waited(millis -> leading(2, Math.min(millis, 160)))).isEqualTo(240);
+        assertThat(waited(millis -> leading(2, Math.min(millis, 160)))).isEqualTo(432);
     }
 
     @Test
     void aNewTermIsNews() throws IOException {
-        assertThat(waited(millis -> leading(millis < 100 ? 2 : 3, millis))).isEqualTo(160);
+        assertThat(waited(millis -> leading(millis < 150 ? 2 : 3, millis))).isEqualTo(288);
     }
 
     private long waited(LongFunction<Routine> node) throws IOException {

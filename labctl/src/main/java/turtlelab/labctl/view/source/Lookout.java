@@ -3,6 +3,8 @@ package turtlelab.labctl.view.source;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Source;
@@ -14,11 +16,13 @@ import turtlelab.labctl.motion.Tempo;
 /** Tells a journal what goes on in a lab's folder, where labs may come and go. */
 public final class Lookout implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
 
     private final Supplier<Optional<LiveLab>> raised;
     private final Journal journal;
     private final Tempo tempo;
     private final Rounds rounds;
+    private final CountDownLatch looked = new CountDownLatch(1);
     private Optional<LabWatcher> watcher = Optional.empty();
 
     /**
@@ -33,10 +37,26 @@ public final class Lookout implements AutoCloseable {
         tempo = new Tempo(time);
         rounds = new Rounds(tempo);
         rounds.add("lab", this::look);
-        beside.forEach(source -> rounds.add(source, journal::tell));
+        beside.forEach(source -> rounds.add(afterTheFirstLook(source), journal::tell));
     }
 
-    private synchronized Duration look() {
+    /** An earlier event would have the picture say that there is no lab. */
+    private Source afterTheFirstLook(Source source) {
+        return listener -> {
+            var _ = looked.await(FIRST_LOOK.toNanos(), TimeUnit.NANOSECONDS);
+            source.follow(listener);
+        };
+    }
+
+    private Duration look() {
+        try {
+            return follow();
+        } finally {
+            looked.countDown();
+        }
+    }
+
+    private synchronized Duration follow() {
         var lab = raised.get();
         if (lab.isEmpty()) {
             stop();

@@ -9,9 +9,9 @@ import java.util.function.Supplier;
 import turtlelab.classroom.event.Event;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.Clock;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.motion.Tempo;
 
 /**
  * Asks after one node. It never asks {@code /health}: that is a read by the quorum, and in etcd an
@@ -22,6 +22,9 @@ final class NodeWatcher implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofMillis(250);
     private static final Duration SELDOM = Duration.ofMillis(900);
     private static final Duration FIGURES = Duration.ofSeconds(3);
+
+    /** The status then adds only the revision: an alarm would end the flood, and this pause. */
+    private static final Duration IN_A_FLOOD = Duration.ofSeconds(6);
 
     /** Looking for a process on another machine is dear: it gets one part in so many. */
     private static final int THRIFT = 10;
@@ -40,7 +43,7 @@ final class NodeWatcher implements AutoCloseable {
     NodeWatcher(
             Supplier<LiveLab> lab,
             NodeSpec node,
-            Clock tempo,
+            Tempo tempo,
             Map<Long, String> names,
             Consumer<List<Event>> listener) {
         this.lab = lab;
@@ -49,7 +52,7 @@ final class NodeWatcher implements AutoCloseable {
         vitals = new Vitals(node.name(), lab.get().time(), listener);
         rounds = new Rounds(tempo);
         var failures = new FailedCalls(node.name());
-        rounds.add("status", this::askStatus);
+        rounds.add("status", () -> askStatus(tempo));
         rounds.add("process", this::findProcess);
         rounds.add(
                 "silence",
@@ -70,9 +73,12 @@ final class NodeWatcher implements AutoCloseable {
         return vitals;
     }
 
-    private Duration askStatus() {
+    private Duration askStatus(Tempo tempo) {
         lab.get().client(node).status().found().ifPresentOrElse(this::answered, vitals::silent);
-        return vitals.hasLens() ? SELDOM : OFTEN;
+        if (!vitals.hasLens()) {
+            return OFTEN;
+        }
+        return tempo.isFlood() ? IN_A_FLOOD : SELDOM;
     }
 
     private void answered(NodeStatus status) {

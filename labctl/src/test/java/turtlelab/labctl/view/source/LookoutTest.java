@@ -3,17 +3,20 @@ package turtlelab.labctl.view.source;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.common.util.concurrent.Uninterruptibles;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.Source;
 import turtlelab.classroom.journal.Journal;
 import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Clock;
@@ -60,6 +63,26 @@ class LookoutTest {
                 new Down(lab, Progress.silent(), Duration.ofSeconds(5)).run();
             }
             await(() -> journal.picture().nodes().isEmpty());
+        }
+    }
+
+    @Test
+    void noOtherSourceSpeaksBeforeTheLabWasLookedFor() throws InterruptedException {
+        var other = new Event.Unlisted(1);
+        var spoken = new CountDownLatch(1);
+        Supplier<Optional<LiveLab>> slowly =
+                () -> {
+                    var _ = Uninterruptibles.awaitUninterruptibly(spoken, Duration.ofMillis(200));
+                    return Optional.empty();
+                };
+        Source source =
+                listener -> {
+                    listener.accept(other);
+                    spoken.countDown();
+                };
+        try (var _ = new Lookout(slowly, journal, Clock.SYSTEM, List.of(source))) {
+            await(() -> seen.contains(other));
+            assertThat(seen.getFirst()).isNotEqualTo(other);
         }
     }
 
