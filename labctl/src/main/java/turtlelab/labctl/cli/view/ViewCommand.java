@@ -70,6 +70,7 @@ public final class ViewCommand implements Callable<Integer> {
         var limit = Optional.ofNullable(length).map(it -> Given.duration("--for", it));
         try (var vigil = new Vigil(options, limit)) {
             if (terminal || json) {
+                vigil.begin();
                 new TerminalView(options.session(), json).show(vigil);
             } else {
                 serve(vigil);
@@ -87,6 +88,7 @@ public final class ViewCommand implements Callable<Integer> {
         try (var server = listen(host, vigil);
                 var browser = new Browser(session)) {
             session.streams().out().println(server.address());
+            vigil.begin();
             if (!host.isLoopbackAddress()) {
                 tell("Whoever has this address can break the lab. It travels in the clear.");
             }

@@ -34,7 +34,7 @@ final class Vigil implements AutoCloseable {
     private final Optional<Deadline> end;
     private final Journal journal;
     private final LabHands hands;
-    private final Lookout lookout;
+    private Optional<Lookout> lookout = Optional.empty();
     private Optional<LiveLab> lab = Optional.empty();
     private Optional<Long> lastInUse = Optional.empty();
 
@@ -48,8 +48,12 @@ final class Vigil implements AutoCloseable {
         journal = new Journal(wall, time, BEAT, diary);
         journal.recall(diary.read(wall.instant()));
         hands = new LabHands(journal, this::endpoint, this::run);
+    }
+
+    /** Begins to look, which keeps a small machine busy for a moment. */
+    void begin() {
         var lessons = new LessonSource(options.folder(), this::raised);
-        lookout = new Lookout(this::raised, journal, time, List.of(lessons));
+        lookout = Optional.of(new Lookout(this::raised, journal, time, List.of(lessons)));
     }
 
     Journal journal() {
@@ -104,6 +108,6 @@ final class Vigil implements AutoCloseable {
 
     @Override
     public void close() {
-        lookout.close();
+        lookout.ifPresent(Lookout::close);
     }
 }
