@@ -10,7 +10,7 @@ import turtlelab.node.storage.ImageReader;
 /** An image as it goes to clients: a database of etcd in pieces, then the SHA-256 of them all. */
 public final class SnapshotExport {
     /** etcd sends 32 KiB, with which its etcdctl spends more time on messages than on bytes. */
-    private static final int PIECE_BYTES = 512 << 10;
+    private static final int PIECE_BYTES = 256 << 10;
 
     private final Receiver receiver;
     private final MessageDigest digest = Checksum.sha256();
