@@ -7,8 +7,10 @@ import java.util.Map;
  * What a node shows of itself to its lab. Members go by their IDs in hex; none is an empty text.
  *
  * @param names of the members that have told theirs
+ * @param roster another number after a change of members
  */
-public record Sight(Standing standing, Timing timing, Tail log, Map<String, String> names) {
+public record Sight(
+        Standing standing, Timing timing, Tail log, Map<String, String> names, int roster) {
 
     /** Asks for all but the entries. */
     public static final String QUESTION = "look";

@@ -54,10 +54,14 @@ final class LensSource implements Source {
     private void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
         try (var lens = new LensLine(lab, node)) {
             try {
-                while (true) {
+                for (int roster = 0; ; ) {
                     lens.ask(teller.question(lab.time().nanos()));
-                    teller.tell(
-                            await(lens, node), lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                    var sight = await(lens, node);
+                    teller.tell(sight, lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                    if (sight.roster() != roster) {
+                        roster = sight.roster();
+                        tempo.stir();
+                    }
                     report(node, teller);
                     lab.time().pause(teller.pause());
                 }

@@ -58,9 +58,12 @@ public final class Tempo implements Clock {
 
     /** Whether the nodes do nothing but take a flood of writes. */
     public synchronized boolean isFlood() {
-        return !flooded.isEmpty()
-                && calm.isEmpty()
-                && time.since(disturbedAt).compareTo(ALERT) >= 0;
+        return !flooded.isEmpty() && calm.isEmpty() && !isAlert();
+    }
+
+    /** Whether the lab or its members have changed a moment ago. */
+    public synchronized boolean isAlert() {
+        return time.since(disturbedAt).compareTo(ALERT) < 0;
     }
 
     /** This node commits a flood of writes, and does nothing else. */

@@ -31,7 +31,8 @@ class SightTellerTest {
                         new Sight.Standing("a", office, term, "b", "a"),
                         new Sight.Timing(5_000_000, 9_000_000, 1, true, 0),
                         new Sight.Tail(last, last, last, lines),
-                        Map.of());
+                        Map.of(),
+                        1);
         asked.add(teller.question(Duration.ofMillis(millis).toNanos()));
         teller.tell(sight, Duration.ofMillis(millis).toNanos(), false);
     }

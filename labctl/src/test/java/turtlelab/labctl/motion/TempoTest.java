@@ -54,6 +54,7 @@ class TempoTest {
     void aChangeOfTheLabKeepsAllAlertThoughTheFloodGoesOn() {
         flood();
         tempo.stir();
+        assertThat(tempo.isAlert()).isTrue();
         assertThat(tempo.isFlood()).isFalse();
         time.pause(Duration.ofSeconds(2));
         assertThat(tempo.isFlood()).isTrue();

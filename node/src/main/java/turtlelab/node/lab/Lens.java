@@ -73,7 +73,12 @@ public record Lens(RaftConsensus engine, Replica replica) {
         var log =
                 new Sight.Tail(
                         status.lastIndex(), status.commitIndex(), status.appliedIndex(), lines);
-        return new Sight(standing, timing(seen, followsLab), log, names(status));
+        return new Sight(
+                standing,
+                timing(seen, followsLab),
+                log,
+                names(status),
+                status.membership().hashCode());
     }
 
     /** Two logs that share an entry share all before it. */

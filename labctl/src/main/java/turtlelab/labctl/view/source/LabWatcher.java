@@ -21,7 +21,7 @@ import turtlelab.labctl.render.Progress;
 
 /** All who look at one lab, from when it is raised until it is down. */
 final class LabWatcher implements AutoCloseable {
-    private static final Duration FAULTS = Duration.ofMillis(150);
+    private static final Duration OFTEN = Duration.ofMillis(150);
     private static final Duration MEMBERS = Duration.ofSeconds(1);
 
     private final Journal journal;
@@ -33,6 +33,7 @@ final class LabWatcher implements AutoCloseable {
     private final KeyWatcher keys;
     private volatile LiveLab lab;
     private boolean isRead;
+    private Optional<Long> membersAskedAt = Optional.empty();
 
     LabWatcher(LiveLab lab, Journal journal, Tempo tempo) {
         this.tempo = tempo;
@@ -42,7 +43,7 @@ final class LabWatcher implements AutoCloseable {
         forReaders = new Rounds(lab.time());
         always = new Rounds(tempo);
         always.add("faults", this::readFaults);
-        always.add("members", this::askMembers);
+        always.add("members", this::askMembersIfDue);
     }
 
     /** Keeps up with the lab as it is now, and with whether anybody reads. */
@@ -103,7 +104,7 @@ final class LabWatcher implements AutoCloseable {
     private Duration readFaults() {
         var faults = new Faults(lab, Progress.silent()).inForce();
         journal.tell(new Event.Faults(faults.stream().map(LabWatcher::fault).toList()));
-        return FAULTS;
+        return OFTEN;
     }
 
     private static Event.Fault fault(Fault fault) {
@@ -116,8 +117,16 @@ final class LabWatcher implements AutoCloseable {
                 Optional.of(fault.until()).filter(it -> it != Fault.FOR_EVER));
     }
 
+    private Duration askMembersIfDue() {
+        var isRecent = membersAskedAt.filter(it -> tempo.since(it).compareTo(MEMBERS) < 0);
+        if (isRecent.isEmpty() || tempo.isAlert()) {
+            askMembers();
+        }
+        return OFTEN;
+    }
+
     /** The leader knows best; without one, whoever has got furthest. */
-    private Duration askMembers() {
+    private void askMembers() {
         var picture = journal.picture();
         var furthest =
                 picture.nodes().stream()
@@ -128,7 +137,7 @@ final class LabWatcher implements AutoCloseable {
         witness.flatMap(name -> Membership.by(lab, lab.lab().node(name)))
                 .map(known -> known.members().stream().map(this::member).toList())
                 .ifPresent(members -> journal.tell(new Event.Members(members)));
-        return witness.isPresent() ? MEMBERS : FAULTS;
+        membersAskedAt = witness.map(_ -> tempo.nanos());
     }
 
     private Event.Member member(Member member) {
