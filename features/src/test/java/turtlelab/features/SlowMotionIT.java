@@ -8,6 +8,7 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Source;
+import turtlelab.classroom.journal.Journal;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.stage.Patience;
 import turtlelab.join.base.Deadline;
@@ -55,6 +57,7 @@ import turtlelab.labctl.motion.Timekeeper;
 import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.setting.Settings;
+import turtlelab.labctl.view.source.Lookout;
 import turtlelab.labctl.warden.GateLine;
 
 /** Three real turtles whose time is slowed, stopped and moved by hand. */
@@ -138,6 +141,23 @@ class SlowMotionIT {
                 .extracting(Event.Message::fate)
                 .containsExactly(Event.Fate.HELD, Event.Fate.PASSED);
         assertThat(seen(Event.Clock.class)).extracting(Event.Clock::rate).containsExactly(1.0, 0.0);
+    }
+
+    @Test
+    void anErrorThatTheLensHasCountedComesIntoThePicture() throws Exception {
+        var journal =
+                new Journal(InstantSource.system(), lab.time(), GLANCE, it -> seen.add(it.event()));
+        var leader = leader();
+        try (var _ = new Lookout(() -> Optional.of(lab), journal, lab.time(), List.of())) {
+            var deadline = Deadline.in(LIMIT, lab.time());
+            while (seen(Event.Moment.class).noneMatch(it -> it.text().contains("OutOfRange"))) {
+                assertThat(deadline.isOver()).as("over, after %s", seen).isFalse();
+                var news = journal.news(journal.news(0).last());
+                if (news.picture().log(leader.name()).flatMap(Event.Log::last).isPresent()) {
+                    post(leader, "/v3/kv/range", "{\"key\":\"aw==\",\"revision\":999999}");
+                }
+            }
+        }
     }
 
     @Test
@@ -307,6 +327,6 @@ class SlowMotionIT {
     }
 
     private List<Source> sources() {
-        return Motion.sources(() -> lab, new Tempo(lab.time()));
+        return Motion.sources(() -> lab, new Tempo(lab.time()), _ -> {});
     }
 }

@@ -8,9 +8,15 @@ import java.util.Map;
  *
  * @param names of the members that have told theirs
  * @param roster another number after a change of members
+ * @param failures calls of clients that have ended with an error
  */
 public record Sight(
-        Standing standing, Timing timing, Tail log, Map<String, String> names, int roster) {
+        Standing standing,
+        Timing timing,
+        Tail log,
+        Map<String, String> names,
+        int roster,
+        long failures) {
 
     /** Asks for all but the entries. */
     public static final String QUESTION = "look";

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -22,10 +23,12 @@ final class LensSource implements Source {
 
     private final Supplier<LiveLab> lab;
     private final Tempo tempo;
+    private final Consumer<String> failing;
 
-    LensSource(Supplier<LiveLab> lab, Tempo tempo) {
+    LensSource(Supplier<LiveLab> lab, Tempo tempo, Consumer<String> failing) {
         this.lab = lab;
         this.tempo = tempo;
+        this.failing = failing;
     }
 
     @Override
@@ -54,14 +57,12 @@ final class LensSource implements Source {
     private void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
         try (var lens = new LensLine(lab, node)) {
             try {
-                for (int roster = 0; ; ) {
+                for (var before = Optional.<Sight>empty(); ; ) {
                     lens.ask(teller.question(lab.time().nanos()));
                     var sight = await(lens, node);
                     teller.tell(sight, lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
-                    if (sight.roster() != roster) {
-                        roster = sight.roster();
-                        tempo.stir();
-                    }
+                    compare(node, before, sight);
+                    before = Optional.of(sight);
                     report(node, teller);
                     lab.time().pause(teller.pause());
                 }
@@ -70,6 +71,16 @@ final class LensSource implements Source {
             }
         } catch (IOException | InterruptedException _) {
             return;
+        }
+    }
+
+    /** A sight only hints at these; others fetch what it is. */
+    private void compare(NodeSpec node, Optional<Sight> before, Sight now) {
+        if (before.filter(it -> it.roster() == now.roster()).isEmpty()) {
+            tempo.stir();
+        }
+        if (before.filter(it -> it.failures() == now.failures()).isEmpty()) {
+            failing.accept(node.name());
         }
     }
 

@@ -1,6 +1,7 @@
 package turtlelab.labctl.motion;
 
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.Source;
 import turtlelab.labctl.lab.LiveLab;
@@ -15,10 +16,12 @@ public final class Motion {
      *
      * @param lab gives the lab as it is now
      * @param tempo is told how busy the nodes are
+     * @param failing is told a node whose count of failed calls is new
      */
-    public static List<Source> sources(Supplier<LiveLab> lab, Tempo tempo) {
+    public static List<Source> sources(
+            Supplier<LiveLab> lab, Tempo tempo, Consumer<String> failing) {
         return List.of(
-                new LensSource(lab, tempo),
+                new LensSource(lab, tempo, failing),
                 new RelaySource(lab, tempo),
                 new ClockSource(lab, tempo),
                 new FolderBell(lab.get().folder().path(), tempo::stir));

@@ -32,7 +32,8 @@ class SightTellerTest {
                         new Sight.Timing(5_000_000, 9_000_000, 1, true, 0),
                         new Sight.Tail(last, last, last, lines),
                         Map.of(),
-                        1);
+                        1,
+                        0);
         asked.add(teller.question(Duration.ofMillis(millis).toNanos()));
         teller.tell(sight, Duration.ofMillis(millis).toNanos(), false);
     }

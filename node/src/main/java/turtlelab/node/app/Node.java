@@ -1,13 +1,13 @@
 package turtlelab.node.app;
 
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.app.join.Promoter;
 import turtlelab.node.app.upkeep.UpkeepDuties;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.Time;
 import turtlelab.node.consensus.log.LogFigures;
-import turtlelab.node.consensus.threads.RaftConsensus;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.Finding;
 import turtlelab.node.lab.Disk;
@@ -33,15 +33,14 @@ public final class Node implements AutoCloseable {
 
     private final Replica replica;
     private final Members members;
-    private final RaftConsensus engine;
+    private final Lens lens;
     private final Ending ending;
     private final Closer opened;
 
-    private Node(
-            Replica replica, Members members, RaftConsensus engine, Ending ending, Closer opened) {
+    private Node(Replica replica, Members members, Lens lens, Ending ending, Closer opened) {
         this.replica = replica;
         this.members = members;
-        this.engine = engine;
+        this.lens = lens;
         this.ending = ending;
         this.opened = opened;
     }
@@ -70,10 +69,7 @@ public final class Node implements AutoCloseable {
             var identity = Registration.identify(config, data, calls);
             var replica = opening.add(build.replica(identity, data, disk));
             var upkeep = config.behaviour().upkeep();
-            var damaged = UpkeepDuties.refusal(upkeep, replica, calls);
-            if (damaged.isPresent()) {
-                throw new StartFailure(damaged.get());
-            }
+            refuseIf(UpkeepDuties.refusal(upkeep, replica, calls));
             var wal = new FoundedLog(config.directories().wal(), disk);
             if (config.behaviour().forceNewCluster()) {
                 wal.force(identity, replica.recovered());
@@ -94,7 +90,7 @@ public final class Node implements AutoCloseable {
             var v2 = build.v2(replica, members, switchboard.traffic());
             build.figures(replica, figures, switchboard.traffic());
             // A taken port is told before all else.
-            opening.add(build.clientPort(replica, members, lessor, watches, v2));
+            var port = opening.add(build.clientPort(replica, members, lessor, watches, v2));
             opening.add(v2);
             engine.start();
             opening.add(UpkeepDuties.start(upkeep, replica, calls, time));
@@ -108,7 +104,14 @@ public final class Node implements AutoCloseable {
                 opening.add(Promoter.start(replica, members));
             }
             opening.add(build.nominator(replica));
-            return new Node(replica, members, engine, ending, opening.keep());
+            var lens = new Lens(engine, replica, port::failures);
+            return new Node(replica, members, lens, ending, opening.keep());
+        }
+    }
+
+    private static void refuseIf(Optional<String> reason) throws StartFailure {
+        if (reason.isPresent()) {
+            throw new StartFailure(reason.get());
         }
     }
 
@@ -123,7 +126,7 @@ public final class Node implements AutoCloseable {
 
     /** What this node shows to its lab. */
     Lens lens() {
-        return new Lens(engine, replica);
+        return lens;
     }
 
     public Members members() {

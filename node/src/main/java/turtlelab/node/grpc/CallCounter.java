@@ -10,6 +10,7 @@ public final class CallCounter {
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
+    private final LongAdder failed = new LongAdder();
     private final Map<Status.Code, LongAdder> handled = new EnumMap<>(Status.Code.class);
 
     public CallCounter() {
@@ -38,6 +39,11 @@ public final class CallCounter {
         return count == null ? 0 : count.sum();
     }
 
+    /** How many ended with any error. */
+    public long failed() {
+        return failed.sum();
+    }
+
     /** One more began. */
     public void start() {
         started.increment();
@@ -58,6 +64,9 @@ public final class CallCounter {
         var count = handled.get(code);
         if (count != null) {
             count.increment();
+        }
+        if (code != Status.Code.OK) {
+            failed.increment();
         }
     }
 }

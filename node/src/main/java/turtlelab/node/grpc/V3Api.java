@@ -9,4 +9,9 @@ public record V3Api(List<Rpc<?, ?>> unary, List<StreamingRpc<?, ?>> streaming) {
         unary = List.copyOf(unary);
         streaming = List.copyOf(streaming);
     }
+
+    /** How many unary calls have ended with an error. */
+    public long failures() {
+        return unary.stream().mapToLong(it -> it.counter().failed()).sum();
+    }
 }

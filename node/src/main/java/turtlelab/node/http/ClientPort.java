@@ -46,9 +46,11 @@ public final class ClientPort implements AutoCloseable {
     private static final Duration HEALTH_PATIENCE = Duration.ofSeconds(1);
 
     private final List<InetSocketAddress> addresses;
+    private final V3Api api;
     private final Closer opened;
 
-    private ClientPort(List<InetSocketAddress> addresses, Closer opened) {
+    private ClientPort(List<InetSocketAddress> addresses, V3Api api, Closer opened) {
+        this.api = api;
         this.addresses = addresses;
         this.opened = opened;
     }
@@ -124,8 +126,13 @@ public final class ClientPort implements AutoCloseable {
                                 _ -> List.of(),
                                 config -> http.get().addFigures(config.routes)));
             }
-            return new ClientPort(front.addresses(), opening.keep());
+            return new ClientPort(front.addresses(), api, opening.keep());
         }
+    }
+
+    /** How many unary calls of v3 have ended with an error. */
+    public long failures() {
+        return api.failures();
     }
 
     private static V3Api api(

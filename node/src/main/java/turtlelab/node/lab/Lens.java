@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import turtlelab.join.base.Clock;
 import turtlelab.join.hardship.Conversation;
@@ -24,8 +25,10 @@ import turtlelab.node.replica.Replica;
 /**
  * Shows a node's role, timer and log to its lab. It does nothing until it is asked; then the engine
  * hands over some references, and the thread of the asker makes words of them.
+ *
+ * @param failures counts the calls of clients that have ended with an error
  */
-public record Lens(RaftConsensus engine, Replica replica) {
+public record Lens(RaftConsensus engine, Replica replica, LongSupplier failures) {
 
     private static final Pattern QUESTION =
             Pattern.compile(Sight.QUESTION + " (\\d{1,18}) (\\d{1,18})");
@@ -78,7 +81,8 @@ public record Lens(RaftConsensus engine, Replica replica) {
                 timing(seen, followsLab),
                 log,
                 names(status),
-                status.membership().hashCode());
+                status.membership().hashCode(),
+                failures.getAsLong());
     }
 
     /** Two logs that share an entry share all before it. */

@@ -73,7 +73,8 @@ final class LabWatcher implements AutoCloseable {
             return;
         }
         if (!wasRead) {
-            Motion.sources(() -> lab, tempo).forEach(source -> forReaders.add(source, this::seen));
+            Motion.sources(() -> lab, tempo, this::failing)
+                    .forEach(source -> forReaders.add(source, this::seen));
         }
         if (keys.watched().flatMap(this::revision).isEmpty()) {
             lab.lab().nodes().stream()
@@ -91,6 +92,10 @@ final class LabWatcher implements AutoCloseable {
 
     private Optional<Vitals> vitals(String name) {
         return Optional.ofNullable(nodes.get(name)).map(NodeWatcher::vitals);
+    }
+
+    private void failing(String name) {
+        Optional.ofNullable(nodes.get(name)).ifPresent(NodeWatcher::hasFailures);
     }
 
     private void seen(Event event) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.Event;
@@ -34,6 +36,9 @@ final class NodeWatcher implements AutoCloseable {
     private final Map<Long, String> names;
     private final Vitals vitals;
     private final Rounds rounds;
+    private final FailedCalls failures;
+    private final Consumer<List<Event>> listener;
+    private final Semaphore newFailures = new Semaphore(0);
 
     /**
      * Begins at once.
@@ -51,7 +56,8 @@ final class NodeWatcher implements AutoCloseable {
         this.names = names;
         vitals = new Vitals(node.name(), lab.get().time(), listener);
         rounds = new Rounds(tempo);
-        var failures = new FailedCalls(node.name());
+        this.listener = listener;
+        failures = new FailedCalls(node.name());
         rounds.add("status", () -> askStatus(tempo));
         rounds.add("process", this::findProcess);
         rounds.add(
@@ -60,13 +66,32 @@ final class NodeWatcher implements AutoCloseable {
                     vitals.report();
                     return SILENCE;
                 });
-        rounds.add(
-                "figures",
-                () -> {
-                    var page = lab.get().client(node).metrics(FailedCalls.FIGURE).found();
-                    page.ifPresent(it -> listener.accept(List.copyOf(failures.since(it))));
-                    return FIGURES;
-                });
+        rounds.add("figures", this::askFiguresWithoutLens);
+        rounds.add("failures", this::awaitFailures);
+    }
+
+    /** The lens has counted calls that failed. */
+    void hasFailures() {
+        newFailures.release();
+    }
+
+    private Duration askFiguresWithoutLens() {
+        if (!vitals.hasLens()) {
+            hasFailures();
+        }
+        return FIGURES;
+    }
+
+    /** The first is told at once; those that follow it are gathered. */
+    private Duration awaitFailures() throws InterruptedException {
+        if (!newFailures.tryAcquire(1, TimeUnit.MINUTES)) {
+            return Duration.ZERO;
+        }
+        newFailures.drainPermits();
+        var page = lab.get().client(node).metrics(FailedCalls.FIGURE).found();
+        page.ifPresentOrElse(
+                it -> listener.accept(List.copyOf(failures.since(it))), this::hasFailures);
+        return SELDOM;
     }
 
     Vitals vitals() {
