@@ -42,6 +42,7 @@ final class LabWatcher implements AutoCloseable {
         keys = new KeyWatcher(tempo, journal::tell);
         forReaders = new Rounds(lab.time());
         always = new Rounds(tempo);
+        tellLab(lab); // before any round speaks
         always.add("faults", this::readFaults);
         always.add("members", this::askMembersIfDue);
     }
@@ -55,13 +56,18 @@ final class LabWatcher implements AutoCloseable {
                 Objects.requireNonNull(nodes.remove(name)).close();
             }
         }
-        journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), there));
+        tellLab(now);
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
                     node.name(),
                     _ -> new NodeWatcher(() -> lab, node, tempo, names, journal::tell));
         }
         serveReaders();
+    }
+
+    private void tellLab(LiveLab now) {
+        var there = now.lab().nodes().stream().map(NodeSpec::name).toList();
+        journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), there));
     }
 
     private void serveReaders() {
