@@ -34,6 +34,7 @@ public final class CountedFlow extends PassedFlow {
     private static final int PREFIX = 5;
 
     private final ChannelHandlerContext context;
+    private final Http2Connection connection;
     private final Http2Connection.PropertyKey arrivals;
     private final Admission admission;
     private final Farewell farewell;
@@ -41,7 +42,8 @@ public final class CountedFlow extends PassedFlow {
     private CountedFlow(Http2ConnectionHandler http2, Channel channel, Admission admission) {
         super(http2.connection().local().flowController());
         this.context = channel.pipeline().context(http2);
-        this.arrivals = http2.connection().newKey();
+        this.connection = http2.connection();
+        this.arrivals = connection.newKey();
         this.admission = admission;
         this.farewell = new Farewell(http2, context);
     }
@@ -81,6 +83,29 @@ public final class CountedFlow extends PassedFlow {
         if (arrival.deadline != null && arrival.messages.isWhole()) {
             arrival.endDeadline();
         }
+    }
+
+    /**
+     * The client has agreed to small windows. A call that it began before may have none left now,
+     * and Netty gives more only when more is read.
+     */
+    @Override
+    public void initialWindowSize(int bytes) throws Http2Exception {
+        flow.initialWindowSize(bytes);
+        connection.forEachActiveStream(
+                stream -> {
+                    Arrival arrival = stream.getProperty(arrivals);
+                    if (arrival != null && !arrival.waits()) {
+                        widen(stream, arrival);
+                    }
+                    return true;
+                });
+    }
+
+    /** To what it is charged for; the client is told if that is due, also when nothing is added. */
+    private void widen(Http2Stream stream, Arrival arrival) throws Http2Exception {
+        long more = arrival.charged + PREFIX - flow.initialWindowSize(stream);
+        flow.incrementWindowSize(stream, Math.toIntExact(Math.max(0, more)));
     }
 
     private void count(Http2Stream stream, Arrival arrival, long announced) throws Http2Exception {
@@ -142,10 +167,7 @@ public final class CountedFlow extends PassedFlow {
 
     /** The client may send all of it. */
     private void open(Http2Stream stream, Arrival arrival) throws Http2Exception {
-        long more = arrival.charged + PREFIX - flow.initialWindowSize(stream);
-        if (more > 0) {
-            flow.incrementWindowSize(stream, Math.toIntExact(more));
-        }
+        widen(stream, arrival);
         payBack(stream, arrival);
         context.flush();
         if (!arrival.messages.isWhole()) {

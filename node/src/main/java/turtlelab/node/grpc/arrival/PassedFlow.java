@@ -49,7 +49,7 @@ abstract class PassedFlow implements Http2LocalFlowController {
     }
 
     @Override
-    public final void initialWindowSize(int bytes) throws Http2Exception {
+    public void initialWindowSize(int bytes) throws Http2Exception {
         flow.initialWindowSize(bytes);
     }
 
