@@ -14,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import javax.net.ServerSocketFactory;
+import javax.net.ssl.SSLServerSocket;
 import turtlelab.join.tls.Mint;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
@@ -32,23 +33,31 @@ record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoC
             "HTTP/1.1 200 OK\r\nContent-Length: %d\r\n\r\n%s".formatted(BODY.length(), BODY);
 
     static HttpStandIn plain() throws IOException {
-        return start(ServerSocketFactory.getDefault(), "http", Tls.NONE);
+        return start(listening(ServerSocketFactory.getDefault()), "http", Tls.NONE);
     }
 
-    /** With a certificate that is written to this folder, and serves both ends. */
+    /** With certificates as a lab has them, which are written to this folder for both ends. */
     static HttpStandIn secured(Path folder) throws IOException {
         var end = Instant.now().plus(Duration.ofDays(1));
+        var authorities = folder.resolve("stand-in-ca.crt");
         var certificate = folder.resolve("stand-in.crt");
         var key = folder.resolve("stand-in.key");
-        Mint.selfSigned(new Mint.Order("rehearsal", "node", List.of(HOST), end))
+        var authority = Mint.authority(new Mint.Order("rehearsal", "ca", List.of(), end));
+        authority.write(authorities, folder.resolve("stand-in-ca.key"));
+        new Mint(authority)
+                .issue(new Mint.Order("rehearsal", "node", List.of(HOST), end), Mint.newKeys())
                 .write(certificate, key);
-        var tls = new TlsFiles("" + certificate, "" + key, "" + certificate).read();
-        return start(tls.context().getServerSocketFactory(), "https", tls);
+        var tls = new TlsFiles("" + certificate, "" + key, "" + authorities).read();
+        var socket = (SSLServerSocket) listening(tls.context().getServerSocketFactory());
+        socket.setNeedClientAuth(true);
+        return start(socket, "https", tls);
     }
 
-    private static HttpStandIn start(ServerSocketFactory sockets, String scheme, Tls tls)
-            throws IOException {
-        var socket = sockets.createServerSocket(0, 0, InetAddress.ofLiteral(HOST));
+    private static ServerSocket listening(ServerSocketFactory sockets) throws IOException {
+        return sockets.createServerSocket(0, 0, InetAddress.ofLiteral(HOST));
+    }
+
+    private static HttpStandIn start(ServerSocket socket, String scheme, Tls tls) {
         var standIn = new HttpStandIn(socket, scheme, tls);
         Thread.ofPlatform().daemon().name("stand-in").start(standIn::accept);
         return standIn;
