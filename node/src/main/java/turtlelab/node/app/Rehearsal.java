@@ -66,8 +66,10 @@ public final class Rehearsal {
                         folder.resolveSibling("tls"),
                         "https://127.0.0.1:" + ports.get(1).getPort());
         var words = new ArrayList<>(tls.flags());
+        var settings = Files.writeString(folder.resolveSibling("conf"), "ETCD_NAME=\"default\"\n");
         words.addAll(
                 List.of(
+                        "--env-file=" + settings,
                         "--data-dir=" + folder,
                         "--listen-client-urls=" + client + "," + tls.url(),
                         "--advertise-client-urls=" + client,

@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import turtlelab.join.hardship.LabSocket;
+import turtlelab.join.motion.LabClock;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.Settings;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.Time;
+import turtlelab.node.lab.LabSwitch;
 
 /** A cluster of three in this JVM, on ports of the loopback interface. */
 final class RehearsedNodes implements AutoCloseable {
@@ -54,10 +57,19 @@ final class RehearsedNodes implements AutoCloseable {
                                 "--initial-advertise-peer-urls=" + url(peers.get(i)),
                                 "--initial-cluster=" + cluster);
                 var settings = Settings.of(FlagParser.parse(words).values(), Map.of());
-                opening.add(Node.start(NodeConfig.of(settings), Time.SYSTEM));
+                var config = NodeConfig.of(settings);
+                opening.add(i == 0 ? asInALab(config, folder) : Node.start(config, Time.SYSTEM));
             }
             return new RehearsedNodes(ports.subList(0, count), opening.keep());
         }
+    }
+
+    private static Node asInALab(NodeConfig config, Path folder) throws Exception {
+        var clock = folder.resolve("clock").toString();
+        var lab = new LabSwitch(Map.of(LabSocket.VARIABLE, "on", LabClock.VARIABLE, clock));
+        var node = Node.start(config, lab.time(), lab.disk());
+        lab.listenIn(config.directories().data(), node.lens()::answer);
+        return node;
     }
 
     /** Where the nodes listen for clients. */
