@@ -50,7 +50,7 @@ final class LabWatcher implements AutoCloseable {
     /** Keeps up with the lab as it is now, and with whether anybody reads. */
     void follow(LiveLab now) {
         lab = now;
-        var there = now.lab().nodes().stream().map(NodeSpec::name).toList();
+        var there = namesIn(now);
         for (var name : List.copyOf(nodes.keySet())) {
             if (!there.contains(name)) {
                 Objects.requireNonNull(nodes.remove(name)).close();
@@ -66,8 +66,11 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private void tellLab(LiveLab now) {
-        var there = now.lab().nodes().stream().map(NodeSpec::name).toList();
-        journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), there));
+        journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), namesIn(now)));
+    }
+
+    private static List<String> namesIn(LiveLab lab) {
+        return lab.lab().nodes().stream().map(NodeSpec::name).toList();
     }
 
     private void serveReaders() {

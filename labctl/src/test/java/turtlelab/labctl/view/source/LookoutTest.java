@@ -13,6 +13,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.event.Event;
@@ -83,6 +84,16 @@ class LookoutTest {
         try (var _ = new Lookout(slowly, journal, Clock.SYSTEM, List.of(source))) {
             await(() -> seen.contains(other));
             assertThat(seen.getFirst()).isNotEqualTo(other);
+        }
+    }
+
+    /** Its watchers have threads of their own, so it is tried several times. */
+    @RepeatedTest(10)
+    void aLabThatIsThereIsToldBeforeAnythingAboutIt() throws InterruptedException {
+        var lab = LiveLab.on(TestLabs.threeTurtles(172), new LabFolder(folder.resolve(".lab")));
+        try (var _ = new Lookout(() -> Optional.of(lab), journal, Clock.SYSTEM, List.of())) {
+            await(() -> !seen.isEmpty());
+            assertThat(seen.getFirst()).isInstanceOf(Event.Lab.class);
         }
     }
 
