@@ -26,6 +26,8 @@
     <!-- Tests live for minutes on few processors: what the optimizing compiler and a parallel
          collector would take is a quarter of all their time. -Dtest.java= for long simulations. -->
     <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.java>
+    <!-- Each process takes seconds to get going. More pay where tests wait for real nodes. -->
+    <test.processes>1</test.processes>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -295,7 +297,8 @@
 
   <build>
     <plugins>
-      <!-- Finds a JDK 25 beside whatever JDK (17 or newer) runs Maven. -->
+      <!-- Finds a JDK 25 beside whatever JDK (17 or newer) runs Maven. It only reads, so
+           .mvn/jvm.config silences the warning that it is not marked as safe for two threads. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -336,10 +339,9 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
-          <!-- Much of a test's time is waiting for real nodes: three classes at a time, each process
-               with ports of its own. The classes with whole clusters come first by their names. -->
+          <!-- Each process has ports of its own. The classes with whole clusters come first by their names. -->
           <configuration>
-            <forkCount>3</forkCount>
+            <forkCount>${test.processes}</forkCount>
             <runOrder>alphabetical</runOrder>
             <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
             <environmentVariables>

@@ -21,11 +21,13 @@
     <lab.engine>turtled</lab.engine>
     <lab.driver>local</lab.driver>
     <lab.patience>1</lab.patience>
-    <lab.processes>2</lab.processes>
+    <lab.processes>3</lab.processes>
     <lab.stages>3</lab.stages>
     <lab.tls>false</lab.tls>
     <skipITs>false</skipITs>
     <oracle.skip>true</oracle.skip>
+    <!-- Its scenarios would take ten seconds to say that they are skipped. -->
+    <left.out>OracleIT</left.out>
     <serenity.report>${project.build.directory}/site/serenity</serenity.report>
   </properties>
 
@@ -33,6 +35,26 @@
     <dependency>
       <groupId>org.turtlelab</groupId>
       <artifactId>labctl</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- Only so that it is built first: tests know the node as a program. -->
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>node</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.turtlelab</groupId>
+      <artifactId>ctl</artifactId>
+      <type>test-jar</type>
       <scope>test</scope>
     </dependency>
     <dependency>
@@ -108,9 +130,10 @@
           <argLine>${test.java}</argLine>
         </configuration>
       </plugin>
-      <!-- Scenarios raise real clusters, so they run after packaging. Two classes at a time, each in a
-           process of its own: the scenarios on our node beside those on the real etcd (a feature tests
-           the promise, not our code), then the transcripts. .ci/manual plays the manual. -->
+      <!-- Scenarios raise real clusters, so they run after packaging. Several classes at a time, each
+           in a process of its own: the scenarios on our node beside those on the real etcd (a feature
+           tests the promise, not our code), then etcdctl and the transcripts. .ci/manual plays the
+           manual. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -118,10 +141,11 @@
           <forkCount>${lab.processes}</forkCount>
           <reuseForks>false</reuseForks>
           <runOrder>alphabetical</runOrder>
-          <argLine>${test.java}</argLine>
+          <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>**/ManualIT.java</exclude>
+            <exclude>**/${left.out}.java</exclude>
           </excludes>
           <environmentVariables>
             <TURTLED_BRIEF>true</TURTLED_BRIEF>
@@ -178,6 +202,21 @@
       </activation>
       <properties>
         <oracle.skip>${skipITs}</oracle.skip>
+        <lab.processes>2</lab.processes>
+        <left.out>None</left.out>
+      </properties>
+    </profile>
+    <profile>
+      <id>oracle-by-name</id>
+      <activation>
+        <property>
+          <name>oracle.skip</name>
+          <value>false</value>
+        </property>
+      </activation>
+      <properties>
+        <lab.processes>2</lab.processes>
+        <left.out>None</left.out>
       </properties>
     </profile>
     <!-- Namespaces, containers and machines exist once: their labs take turns. -->

@@ -13,6 +13,7 @@
   <name>Turtle Lab: how nodes find and join a cluster, for the node and for labctl</name>
 
   <properties>
+    <test.processes>2</test.processes>
     <!-- "-pl node -am -Dtest=X" comes by here, where no X is. -->
     <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
   </properties>

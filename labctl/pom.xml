@@ -12,6 +12,10 @@
   <artifactId>labctl</artifactId>
   <name>Turtle Lab: labctl, the lab's hand</name>
 
+  <properties>
+    <test.processes>3</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>

@@ -12,6 +12,10 @@
   <artifactId>node</artifactId>
   <name>Turtle Lab: turtled, the node</name>
 
+  <properties>
+    <test.processes>3</test.processes>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.turtlelab</groupId>

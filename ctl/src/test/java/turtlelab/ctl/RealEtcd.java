@@ -8,6 +8,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.TestProcess;
 
@@ -16,7 +19,9 @@ public record RealEtcd(EtcdProcess process, String url) implements AutoCloseable
 
     static final Path PROGRAM = Path.of("/usr/bin/etcd");
     public static final Path ETCDCTL = Path.of("/usr/bin/etcdctl");
-    static final String HOST = "127.9.1." + TestProcess.number();
+    public static final String HOST = "127.9.1." + TestProcess.number();
+
+    private static final Set<Integer> NAMED = ConcurrentHashMap.newKeySet();
 
     public static boolean isInstalled() {
         return Files.isExecutable(PROGRAM) && Files.isExecutable(ETCDCTL);
@@ -40,14 +45,24 @@ public record RealEtcd(EtcdProcess process, String url) implements AutoCloseable
         var etcd = new RealEtcd(EtcdProcess.run(command, Map.of(), log, HOST), url);
         if (!EtcdProcess.isHealthyWithin(30, url)) {
             etcd.close();
-            throw new IllegalStateException("etcd does not get healthy: " + folder);
+            throw new IllegalStateException("etcd does not get healthy: " + etcd.process.output());
         }
         return etcd;
     }
 
-    static String freeUrl() {
+    /** One that this process has not named before: its server may not be listening yet. */
+    public static String freeUrl() {
+        return Stream.generate(RealEtcd::freePort)
+                .limit(100)
+                .filter(NAMED::add)
+                .map(port -> "http://" + HOST + ":" + port)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static int freePort() {
         try (var socket = new ServerSocket(0, 1, InetAddress.getByName(HOST))) {
-            return "http://" + HOST + ":" + socket.getLocalPort();
+            return socket.getLocalPort();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -42,9 +42,14 @@ Feature: A cluster grows by adding members
       When the lab is healed
       Then within 20 seconds everything that Ada put is readable at every turtle
 
-      Examples: All ten pairs
+      Examples: Old members, and new ones
         | one     | other   |
         | turtle1 | turtle2 |
+        | turtle4 | turtle5 |
+
+      @thorough
+      Examples: The other eight pairs
+        | one     | other   |
         | turtle1 | turtle3 |
         | turtle1 | turtle4 |
         | turtle1 | turtle5 |
@@ -53,7 +58,6 @@ Feature: A cluster grows by adding members
         | turtle2 | turtle5 |
         | turtle3 | turtle4 |
         | turtle3 | turtle5 |
-        | turtle4 | turtle5 |
 
   Rule: A cluster of five does not outlive three of its members
 

@@ -10,10 +10,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.OwnNode;
 import turtlelab.ctl.Ran;
 import turtlelab.ctl.RealEtcd;
-import turtlelab.join.base.Thorough;
 
 /** Flags and commands of etcdctl 3.5 and 3.6, which Debian's cannot show. */
 class LaterWordsTest {
@@ -34,11 +32,8 @@ class LaterWordsTest {
     }
 
     private static Ran run(String line) {
-        return runAt(etcd.url(), line);
-    }
-
-    private static Ran runAt(String url, String line) {
-        return Ran.ours(Map.of(), (line + " --command-timeout 60s --endpoints " + url).split(" "));
+        var words = line + " --command-timeout 60s --endpoints " + etcd.url();
+        return Ran.ours(Map.of(), words.split(" "));
     }
 
     private static List<String> found(String flags) {
@@ -83,19 +78,5 @@ class LaterWordsTest {
         var told = run("auth status");
         run("auth disable --user root:pw");
         assertThat(told).isEqualTo(new Ran(0, "Authentication Status: true\n", ""));
-    }
-
-    @Test
-    void turtledTellsTheRevisionOfItsAccountsToo(@TempDir Path folder) throws InterruptedException {
-        Thorough.only("starts a turtled");
-        assumeTrue(OwnNode.isBuilt());
-        try (var node = OwnNode.start(folder)) {
-            assertThat(runAt(node.url(), "auth status").out())
-                    .isEqualTo("Authentication Status: false\nAuthRevision: 1\n");
-            runAt(node.url(), "user add root:pw");
-            runAt(node.url(), "auth enable");
-            assertThat(runAt(node.url(), "auth status --user root:pw -w json").out())
-                    .endsWith("},\"enabled\":true,\"authRevision\":4}\n");
-        }
     }
 }

@@ -17,6 +17,7 @@ import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.SpeakV2;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.abilities.UseTheApi;
+import turtlelab.join.base.Thorough;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 
@@ -76,6 +77,11 @@ public final class Curtain {
     public void theEngineIsOurs() {
         Assumptions.assumeTrue(
                 Script.engine() == Engine.TURTLED, "skipped: etcd 3.4 cannot do this");
+    }
+
+    @Before(value = "@thorough", order = 1)
+    public void repetitionsAreWanted() {
+        Thorough.only("more examples of the same");
     }
 
     @Before(order = 2)

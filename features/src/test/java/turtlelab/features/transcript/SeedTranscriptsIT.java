@@ -3,6 +3,7 @@ package turtlelab.features.transcript;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.join.base.Thorough;
 import turtlelab.labctl.lab.Engine;
 
 /**
@@ -25,6 +26,8 @@ import turtlelab.labctl.lab.Engine;
 @Execution(ExecutionMode.CONCURRENT)
 class SeedTranscriptsIT {
 
+    private static final String GROWTH = "grow_to_five.transcript";
+
     @Parameter Engine engine;
     @TempDir Path folder;
 
@@ -33,16 +36,19 @@ class SeedTranscriptsIT {
         Walk.build();
     }
 
+    static Stream<String> orders() {
+        return Stream.of(
+                        "turtle3 turtle1 turtle2",
+                        "turtle1 turtle2 turtle3",
+                        "turtle1 turtle3 turtle2",
+                        "turtle2 turtle1 turtle3",
+                        "turtle2 turtle3 turtle1",
+                        "turtle3 turtle2 turtle1")
+                .limit(Thorough.times(2, 6));
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "turtle1 turtle2 turtle3",
-                "turtle1 turtle3 turtle2",
-                "turtle2 turtle1 turtle3",
-                "turtle2 turtle3 turtle1",
-                "turtle3 turtle1 turtle2",
-                "turtle3 turtle2 turtle1",
-            })
+    @MethodSource("orders")
     void threeTurtlesStartInAnyOrder(String order) throws IOException {
         var both = List.of(Walk.Etcdctl.DEBIANS, Walk.Etcdctl.OURS);
         new Walk(folder, engine, both, false).play(order, "three_turtles.transcript");
@@ -59,14 +65,20 @@ class SeedTranscriptsIT {
         Walk.on(engine, folder, etcdctl).play("", "one_node.transcript");
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void oneNodeGrowsToFive(Walk.Etcdctl etcdctl) throws IOException {
-        var pairs = new String[] {"grow_to_five.transcript", "any_two.transcript"};
-        var walk = Walk.on(engine, folder, etcdctl);
-        switch (etcdctl) {
-            case OURS -> walk.play("", pairs[0]);
-            case DEBIANS -> walk.play("", pairs);
-        }
+    @Test
+    void oneNodeGrowsToFive() throws IOException {
+        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS).play("", GROWTH);
+    }
+
+    @Test
+    void itDoesSoByOurEtcdctl() throws IOException {
+        Thorough.only("the same walk once more");
+        Walk.on(engine, folder, Walk.Etcdctl.OURS).play("", GROWTH);
+    }
+
+    @Test
+    void theFiveOutliveAnyTwo() throws IOException {
+        Thorough.only("twenty restarts; a scenario has some of them");
+        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS).play("", GROWTH, "any_two.transcript");
     }
 }

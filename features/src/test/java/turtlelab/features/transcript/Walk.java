@@ -41,6 +41,16 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
             esac
             """;
 
+    /** The class path begins as the launcher's does, so that its AOT cache fits. */
+    private static final String CLOCKED =
+            """
+            . '%1$s/labctl/launcher/flags'
+            exec '%3$s/bin/java' $flags -Xmx128m -XX:TieredStopAtLevel=1 \
+            '-XX:AOTCache=%2$s/turtled.aot' \
+            -cp '%2$s/launch/turtled.jar:%2$s/lib/*:%2$s/test-classes' \
+            turtlelab.node.app.ClockedNode
+            """;
+
     /** Whose etcdctl is typed. */
     enum Etcdctl {
         OURS,
@@ -74,25 +84,19 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
         Built.program("labctl/bin/etcdctl");
     }
 
-    /** The daemon's command line, but for its flags. */
+    /** What becomes the daemon, but for its flags. */
     private String daemon() {
         if (clocked) {
             var target = HOME.resolve("node/target");
-            var classes = target.resolve("test-classes");
             assume(
-                    Files.exists(classes.resolve("turtlelab/node/app/ClockedNode.class")),
+                    Files.exists(
+                            target.resolve("test-classes/turtlelab/node/app/ClockedNode.class")),
                     "the tests of turtled are not built (./mvnw test-compile)");
-            return "%s/bin/java %s -cp '%s:%s:%s/lib/*' turtlelab.node.app.ClockedNode"
-                    .formatted(
-                            System.getProperty("java.home"),
-                            "-Xmx128m -XX:+UseSerialGC -XX:TieredStopAtLevel=1",
-                            classes,
-                            target.resolve("turtled.jar"),
-                            target);
+            return CLOCKED.formatted(HOME, target, System.getProperty("java.home")).strip();
         }
         var program = engine == ETCD ? Path.of("/usr/bin/etcd") : HOME.resolve("node/bin/turtled");
         assume(Files.isExecutable(program), program + " is not installed");
-        return program.toString();
+        return "exec " + program;
     }
 
     /**
@@ -101,12 +105,14 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
      * @param order of three turtles, where it says {@code $ORDER}
      */
     void play(String order, String... names) throws IOException {
-        link("bin/etcd", "#!/bin/sh\nexec " + daemon() + " \"$@\"\n");
+        link("bin/etcd", "#!/bin/sh\n" + daemon() + " \"$@\"\n");
         link("bin/labctl", "#!/bin/sh\nexec " + HOME.resolve("labctl/bin/labctl") + " \"$@\"\n");
         for (var each : etcdctls) {
             assume(Files.isExecutable(each.program()), each.program() + " is not installed");
             link(each + "/etcdctl", SCRIPT.formatted(each.program()));
         }
+        var quickest = Files.isExecutable(DEBIANS) ? Etcdctl.DEBIANS : Etcdctl.OURS;
+        link("bin/probe", SCRIPT.formatted(quickest.program()));
         Files.copy(HOME.resolve("lab.yaml"), folder.resolve("lab.yaml"));
         var environment =
                 Map.of(

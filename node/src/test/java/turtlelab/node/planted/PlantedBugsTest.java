@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import turtlelab.join.base.Thorough;
 
 /** Each planted bug is noticed by the test that is there for it, which is green without the bug. */
 class PlantedBugsTest {
@@ -38,7 +39,15 @@ class PlantedBugsTest {
 
     @ParameterizedTest
     @MethodSource("bugs")
+    void stillFitsItsFile(PlantedBug bug) throws IOException {
+        var source = Files.readString(Workshop.sourceOf(bug));
+        assertThat(bug.plantedIn(source)).isNotEqualTo(source);
+    }
+
+    @ParameterizedTest
+    @MethodSource("bugs")
     void isConvicted(PlantedBug bug) throws Exception {
+        Thorough.only("it tests the tests");
         var judge = bug.judge();
         if (!judge.isPatient() && FAIR.add(judge.method())) {
             var nothing = Files.createDirectory(folder.resolve("nothing"));

@@ -26,7 +26,7 @@ final class Workshop implements AutoCloseable {
 
     /** Writes the classes of the broken file below a folder, which must be empty. */
     void make(PlantedBug bug, Path folder) throws IOException {
-        var source = module().resolve("src/main/java/turtlelab/node").resolve(bug.file());
+        var source = sourceOf(bug);
         var broken = folder.resolve(source.getFileName());
         Files.writeString(broken, bug.plantedIn(Files.readString(source)));
         files.setLocationFromPaths(StandardLocation.CLASS_OUTPUT, List.of(folder));
@@ -35,6 +35,10 @@ final class Workshop implements AutoCloseable {
         if (!compiler.getTask(said, files, null, OPTIONS, null, units).call()) {
             throw new AssertionError("\"" + bug.name() + "\" does not compile: " + said);
         }
+    }
+
+    static Path sourceOf(PlantedBug bug) {
+        return module().resolve("src/main/java/turtlelab/node").resolve(bug.file());
     }
 
     /** The folder of the module node, wherever the test was started. */

@@ -8,6 +8,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import turtlelab.join.base.Thorough;
 
 /** The loop among hosts that crash, leaders that change and sizes that make no sense. */
 class LoopSimulationTest {
@@ -52,6 +53,7 @@ class LoopSimulationTest {
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void aPlantedBugIsConvicted(Bug bug) {
+        Thorough.only("it tests the simulator");
         var convicted =
                 LongStream.range(bug.firstSeed, bug.firstSeed + RUNS)
                         .mapToObj(seed -> verdict(seed, bug))

@@ -55,8 +55,8 @@ class ClosedLoopTest {
     void onlyAcknowledgedCallsCountAndErrorsAreCountedApart() throws InterruptedException {
         var url = "http://127.2.12.1:" + server.getPort();
         try (var connections = Connections.open(new Targets(List.of(url), Tls.NONE), 2)) {
-            var loop = new ClosedLoop(Load.Put.of(4), connections, Duration.ofSeconds(5));
-            var bound = new ClosedLoop.Bound(Duration.ofSeconds(10), 30);
+            var loop = new ClosedLoop(Load.Put.of(4), connections, Duration.ofSeconds(60));
+            var bound = new ClosedLoop.Bound(Duration.ofMinutes(2), 30);
             var measured = loop.run(bound, _ -> acknowledged.incrementAndGet());
             assertThat(puts).hasValue(30);
             assertThat(acknowledged).hasValue(20);

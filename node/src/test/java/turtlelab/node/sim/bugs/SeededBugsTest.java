@@ -7,8 +7,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.ConcurrentSkipListMap;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import turtlelab.join.base.Thorough;
 import turtlelab.node.base.Time;
 import turtlelab.node.sim.check.Violation.Promise;
 
@@ -18,6 +20,11 @@ class SeededBugsTest {
     private static final Map<SeededBug, Conviction> CONVICTIONS = new ConcurrentSkipListMap<>();
 
     private record Conviction(long seeds, double seconds, Promise promise) {}
+
+    @BeforeAll
+    static void isWanted() {
+        Thorough.only("it tests the simulator");
+    }
 
     @ParameterizedTest
     @EnumSource

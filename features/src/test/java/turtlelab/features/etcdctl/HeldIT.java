@@ -1,4 +1,4 @@
-package turtlelab.ctl.v3.lease;
+package turtlelab.features.etcdctl;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.OwnNode;
 import turtlelab.ctl.Ran;
 import turtlelab.ctl.RealEtcd;
+import turtlelab.join.base.Thorough;
 
 /**
  * Debian's etcdctl and ours stand in the same queues for locks and offices, at an etcd and at a
  * node of ours: each lets the other in, and both say the same. They make mirrors of the same keys.
  */
-class HeldTest {
+class HeldIT {
 
     private static final int TRIES = 1000;
 
@@ -25,6 +25,7 @@ class HeldTest {
 
     @Test
     void locksAndOfficesPassBetweenThemAtEtcd() throws Exception {
+        Thorough.only("the same at the real etcd");
         assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         try (var member = RealEtcd.start(folder)) {
             passAround(member.url());
@@ -33,7 +34,7 @@ class HeldTest {
 
     @Test
     void locksAndOfficesPassBetweenThemAtOurNode() throws Exception {
-        assumeTrue(RealEtcd.isInstalled() && OwnNode.isBuilt(), "Skipped: not all is there");
+        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         try (var member = OwnNode.start(folder)) {
             passAround(member.url());
         }

@@ -1,47 +1,32 @@
-package turtlelab.ctl;
+package turtlelab.features.etcdctl;
 
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import turtlelab.ctl.RealEtcd;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.ctl.wire.NoReply;
 import turtlelab.ctl.wire.Request;
 import turtlelab.ctl.wire.Wire;
+import turtlelab.features.stage.Built;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.tls.Tls;
 
-/**
- * A fresh turtled of one member, on free ports of a loopback address. It is the one that was built
- * before this module, as {@code ./mvnw verify} does.
- */
-public record OwnNode(EtcdProcess process, String url) implements AutoCloseable {
+/** A fresh turtled of one member, on free ports of a loopback address. */
+record OwnNode(EtcdProcess process, String url) implements AutoCloseable {
 
     /** What a fresh node does by itself takes three indexes of the v2 store. */
     private static final long FRESH = 3;
 
-    private static final Path TARGET = Path.of("../node/target").toAbsolutePath();
-
-    /** The launcher must not build while Maven does. */
-    private static final Map<String, String> AS_BUILT =
-            Map.of("TURTLE_BUILD", "never", "TURTLED_BRIEF", "yes");
-
-    /** Says so where it is not. */
-    public static boolean isBuilt() {
-        boolean isBuilt = Files.exists(TARGET.resolve("turtled.jar"));
-        if (!isBuilt) System.err.println("skipped: turtled is not built (./mvnw package)");
-        return isBuilt;
-    }
-
-    public static OwnNode start(Path folder) throws InterruptedException {
+    static OwnNode start(Path folder) throws InterruptedException {
         var url = RealEtcd.freeUrl();
         var peerUrl = RealEtcd.freeUrl();
         var command =
                 List.of(
-                        TARGET.resolveSibling("bin/turtled").toString(),
+                        Built.program("node/bin/turtled").toString(),
                         "--name=one",
                         "--data-dir=" + folder.resolve("data"),
                         "--listen-client-urls=" + url,
@@ -50,7 +35,7 @@ public record OwnNode(EtcdProcess process, String url) implements AutoCloseable 
                         "--initial-advertise-peer-urls=" + peerUrl,
                         "--initial-cluster=one=" + peerUrl);
         var log = folder.resolve("turtled.log");
-        var node = new OwnNode(EtcdProcess.run(command, AS_BUILT, log, RealEtcd.HOST), url);
+        var node = new OwnNode(EtcdProcess.run(command, Map.of(), log, RealEtcd.HOST), url);
         var deadline = Deadline.in(Duration.ofMinutes(3), Clock.SYSTEM);
         if (!deadline.await(Duration.ofMillis(50), node::isFresh)) {
             node.close();

@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli.verb;
+package turtlelab.features;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,17 +11,15 @@ import java.util.Map;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.ctl.OwnNode;
 import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.drivers.Drivers;
+import turtlelab.features.stage.Built;
 import turtlelab.join.base.Http;
 import turtlelab.join.base.Thorough;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.stage.Called;
 
 /** What {@code labctl config --format} prints starts that node, on both engines. */
-class PrintedConfigTest {
+class PrintedConfigIT {
 
     private static final int NET = 151;
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -37,7 +35,7 @@ class PrintedConfigTest {
     @ValueSource(strings = {"ETCD", "TURTLED"})
     void eachFormatStartsIt(Engine engine) throws Exception {
         Thorough.only("it starts six processes");
-        assumeTrue(engine == Engine.ETCD ? EtcdProcess.isInstalled() : OwnNode.isBuilt());
+        assumeTrue(engine == Engine.TURTLED || EtcdProcess.isInstalled());
         int net = engine == Engine.ETCD ? NET : NET + 1;
         var host = "127.2.%d.2".formatted(net);
         Files.writeString(
@@ -49,12 +47,9 @@ class PrintedConfigTest {
                         .formatted(host));
         var program = Programs.ofThisMachine(System.getenv()).daemon(engine).toString();
         for (var start : STARTS.entrySet()) {
-            var driver = Drivers.open("local", folder.resolve(".lab"));
-            var printed = Called.labctl(folder, driver, "config", "--format", start.getKey());
-            var file = Files.writeString(folder.resolve("printed"), printed.out());
+            var file = printed(start.getKey());
             var command = List.of("sh", "-c", start.getValue(), program, file.toString());
-            var quick = Map.of("TURTLE_BUILD", "never", "TURTLED_BRIEF", "yes");
-            try (var node = EtcdProcess.run(command, quick, folder.resolve("log"), host)) {
+            try (var node = EtcdProcess.run(command, Map.of(), folder.resolve("log"), host)) {
                 assertThat(node.isHealthyWithin(60)).as(node::output).isTrue();
                 assertThat(body(Http.Request.get(node.clientUrl() + "/v2/members")))
                         .contains("turtle1");
@@ -63,6 +58,19 @@ class PrintedConfigTest {
                         .contains("too many operations");
             }
         }
+    }
+
+    private Path printed(String format) throws Exception {
+        var file = folder.resolve("printed");
+        var program = Built.program("labctl/bin/labctl").toString();
+        var labctl =
+                new ProcessBuilder(program, "config", "--format", format)
+                        .directory(folder.toFile())
+                        .redirectOutput(file.toFile())
+                        .start();
+        assertThat(labctl.waitFor(LIMIT)).isTrue();
+        assertThat(labctl.exitValue()).isZero();
+        return file;
     }
 
     private static String body(Http.Request request) throws Exception {

@@ -1,4 +1,4 @@
-package turtlelab.ctl;
+package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,12 +19,15 @@ import java.util.regex.Pattern;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.ctl.Ran;
+import turtlelab.ctl.RealEtcd;
+import turtlelab.join.base.Thorough;
 
 /**
  * The watches of {@code watching.txt} through Debian's etcdctl and through ours, at one real etcd
  * with one history: what both say, and how they end, must be equal to the letter.
  */
-class V3WatchTest {
+class V3WatchIT {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
     private static final Pattern LINE = Pattern.compile("([he\\d]+) (.*)");
@@ -83,6 +86,7 @@ class V3WatchTest {
 
     @Test
     void ourWatchesTellWhatTheOriginalsTell() throws Exception {
+        Thorough.only("our etcdctl at the real etcd");
         assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         try (var etcd = RealEtcd.start(folder)) {
             write(etcd.url());
@@ -92,7 +96,7 @@ class V3WatchTest {
 
     @Test
     void theyTellTheSameAtOurNode() throws Exception {
-        assumeTrue(RealEtcd.isInstalled() && OwnNode.isBuilt(), "Skipped: not all is there");
+        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         try (var etcd = RealEtcd.start(Files.createDirectory(folder.resolve("etcd")));
                 var own = OwnNode.start(Files.createDirectory(folder.resolve("own")))) {
             write(etcd.url());
@@ -190,7 +194,7 @@ class V3WatchTest {
     }
 
     private static List<Line> lines() throws IOException {
-        try (var in = V3WatchTest.class.getResourceAsStream("watching.txt")) {
+        try (var in = V3WatchIT.class.getResourceAsStream("watching.txt")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8)
                     .lines()
                     .filter(it -> !it.isBlank() && !it.startsWith("#"))

@@ -1,4 +1,4 @@
-package turtlelab.ctl.v3.lease;
+package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 

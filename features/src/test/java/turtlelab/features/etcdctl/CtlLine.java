@@ -1,4 +1,4 @@
-package turtlelab.ctl;
+package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import turtlelab.ctl.Ran;
 
 /**
  * A command line that several programs are to do alike.

@@ -1,4 +1,4 @@
-package turtlelab.ctl;
+package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -14,6 +14,9 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import turtlelab.ctl.EtcdctlMain;
+import turtlelab.ctl.Ran;
+import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Streams;
 
 /**

@@ -1,4 +1,4 @@
-package turtlelab.ctl;
+package turtlelab.features.etcdctl;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -18,12 +18,15 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.ctl.Ran;
+import turtlelab.ctl.RealEtcd;
+import turtlelab.join.base.Thorough;
 
 /**
  * The v2 commands that go on until they are ended, by Debian's etcdctl and by ours, at an etcd and
  * at a turtled with one history: what all four say must be equal to the letter.
  */
-class LongWatchTest {
+class V2WatchIT {
 
     private static final Map<String, String> V2 = Map.of("ETCDCTL_API", "2");
     private static final int AT_ONCE = 6;
@@ -71,21 +74,16 @@ class LongWatchTest {
     void whateverGoesOnSaysTheSameHoweverItIsPaired() throws Exception {
         assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         var softly = new SoftAssertions();
-        try (var etcd = RealEtcd.start(Files.createDirectory(folder.resolve("etcd")))) {
+        try (var etcd = RealEtcd.start(Files.createDirectory(folder.resolve("etcd")));
+                var node = OwnNode.start(Files.createDirectory(folder.resolve("turtled")))) {
             write(etcd.url());
-            if (OwnNode.isBuilt()) {
-                try (var node = OwnNode.start(Files.createDirectory(folder.resolve("turtled")))) {
-                    write(node.url());
-                    compare(softly, etcd.url(), List.of(node.url()));
-                }
-            } else {
-                compare(softly, etcd.url(), List.of());
-            }
+            write(node.url());
+            compare(softly, etcd.url(), node.url());
         }
         softly.assertAll();
     }
 
-    private static void compare(SoftAssertions softly, String etcd, List<String> turtled)
+    private static void compare(SoftAssertions softly, String etcd, String turtled)
             throws Exception {
         try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
             for (var four : lines().stream().map(it -> four(it, threads, etcd, turtled)).toList()) {
@@ -94,16 +92,17 @@ class LongWatchTest {
         }
     }
 
-    private static Four four(
-            Line line, ExecutorService threads, String etcd, List<String> turtled) {
-        var others = new ArrayList<Callable<String>>();
-        others.add(() -> line.ours(etcd));
-        for (var url : turtled) {
-            others.add(() -> line.theirs(url));
-            others.add(() -> line.ours(url));
-        }
+    private static Four four(Line line, ExecutorService threads, String etcd, String turtled) {
+        List<Callable<String>> others =
+                List.of(
+                        () -> line.ours(turtled),
+                        () -> line.ours(etcd),
+                        () -> line.theirs(turtled));
         var expected = threads.submit(() -> line.theirs(etcd));
-        return new Four(line, expected, others.stream().map(threads::submit).toList());
+        return new Four(
+                line,
+                expected,
+                others.stream().limit(Thorough.times(1, 3)).map(threads::submit).toList());
     }
 
     /** Indexes 4 to 9, after what a fresh member does by itself. */
@@ -124,7 +123,7 @@ class LongWatchTest {
     }
 
     private static List<Line> lines() throws IOException {
-        try (var in = LongWatchTest.class.getResourceAsStream("v2-watching.txt")) {
+        try (var in = V2WatchIT.class.getResourceAsStream("v2-watching.txt")) {
             return new String(Objects.requireNonNull(in).readAllBytes(), UTF_8)
                     .lines()
                     .filter(it -> !it.isBlank() && !it.startsWith("#"))
