@@ -22,6 +22,7 @@ import turtlelab.classroom.journal.Journal;
 import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
+import turtlelab.join.base.Thorough;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.fault.Kill;
@@ -102,8 +103,9 @@ class LookoutTest {
         var cut = Optional.of("x".repeat(KeyWatcher.SHOWN) + "…");
         await(() -> seen.contains(new Event.Key(2, "long", cut, false)));
 
+        int large = Thorough.times(2, 20); // the watcher rests for seconds after each
         for (int i = 0; i < 20; i++) {
-            put(lab, "large", "x".repeat(1_200_000));
+            put(lab, "large", "x".repeat(i < large ? 1_200_000 : 1));
         }
         put(lab, "last", "v");
         await(() -> has("last"));
