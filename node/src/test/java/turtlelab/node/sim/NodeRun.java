@@ -33,6 +33,7 @@ import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.sim.check.CoreChecks;
 import turtlelab.node.sim.check.Evidence.Fact;
+import turtlelab.node.sim.check.QuietTicks;
 import turtlelab.node.sim.check.Scheduler;
 import turtlelab.node.sim.check.Violation;
 import turtlelab.node.sim.check.Violation.Promise;
@@ -61,6 +62,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     private final Worker<ApplyWork.Task> apply;
     private final NodeBugs.Applying applying;
     private final long tick;
+    private final QuietTicks quiet = new QuietTicks();
     private final List<Waiting> waiting = new ArrayList<>();
     private List<LogWork.Task> interrupted = List.of();
     private long commitWhenElected;
@@ -104,10 +106,16 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
                         this::later,
                         this::workTime,
                         tasks -> unlessEnded(() -> snapshotting.run(tasks, this::handle)));
-        var ports = new EnginePorts(this, log::add, apply::add, snapshots::add, state, this);
+        var ports = ports(snapshots);
         var recovered = Replay.into(state.recovered(), store, applying::run);
         engine = newEngine(config, ports, chance.split(), recovered);
         life.connect(new Inlet(event -> later(workTime(), () -> handle(event)), engine::status));
+    }
+
+    private EnginePorts ports(Worker<SnapshotWork.Task> snapshots) {
+        var toLog = quiet.watching(log::add);
+        var toState = quiet.watching(apply::add);
+        return new EnginePorts(this, toLog, toState, snapshots::add, life.machine(), this);
     }
 
     private Body.Birth birth(SplittableRandom chance) {
@@ -150,7 +158,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
 
     private void tick() {
         life.tick();
-        handle(Event.TICK);
+        quiet.check(engine, () -> handle(Event.TICK));
         CoreChecks.check(engine, world.ledger());
         node.later(tick, NodeRun::tick);
     }
@@ -317,6 +325,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
 
     @Override
     public void send(MemberId to, Message message) {
+        quiet.acted();
         CoreChecks.check(engine, message, world.ledger());
         // what such an answer promises is in the state's file, not in the log
         if (!(message instanceof Message.SnapshotAnswer)) {
@@ -349,6 +358,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
         world.trace().event("n%d is %s in term %d", node.number(), change.role(), change.term());
         var won = change.role() == Role.LEADER && !(leads() && role.term() == change.term());
         role = change;
+        quiet.acted();
         if (change.role() == Role.PRE_CANDIDATE || change.role() == Role.CANDIDATE) {
             CoreChecks.checkCampaign(engine);
         }

@@ -38,6 +38,9 @@ public final class EngineLoop {
     private long durable;
     private Membership membership;
 
+    /** Whether the core was told of a snapshot after the last flush had taken what it had. */
+    private boolean toldLate;
+
     /**
      * @param random a run never gives two requests one number: different each time the node starts
      */
@@ -122,10 +125,19 @@ public final class EngineLoop {
             snapshots.wanted(peer, ++lastId);
         }
         ready.snapshotTraffic().forEach(snapshots::received);
+        toldLate = !ready.snapshotTraffic().isEmpty();
         if (ready.removed()) {
             ports.fatal().removed();
         }
         return ready.roleChange() != null;
+    }
+
+    /**
+     * Which tick from now is the first that may do more than count; 1 is the next. Those before it
+     * may come late, as long as they come before any other event. Holds after a {@link #flush}.
+     */
+    public int ticksToDuty() {
+        return snapshots.isIdle() && !toldLate ? raft.ticksToDuty() : 1;
     }
 
     public Status status() {

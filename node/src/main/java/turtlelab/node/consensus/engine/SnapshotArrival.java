@@ -89,6 +89,10 @@ final class SnapshotArrival {
         }
     }
 
+    boolean isIdle() {
+        return receiving == null;
+    }
+
     /** What its sender has forgotten is not kept. */
     void tick() {
         var current = receiving;

@@ -122,6 +122,11 @@ final class SnapshotTraffic {
         arrival.failed(failed);
     }
 
+    /** Whether no snapshot is wanted, sent or received. */
+    boolean isIdle() {
+        return captures.isEmpty() && sendings.isEmpty() && arrival.isIdle();
+    }
+
     void tick() {
         arrival.tick();
         rest.tick();

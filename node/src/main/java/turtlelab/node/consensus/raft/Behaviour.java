@@ -10,6 +10,11 @@ interface Behaviour {
 
     void tick();
 
+    /** Which tick from now is the first that may do more than count; 1 is the next. */
+    default int ticksToDuty() {
+        return 1;
+    }
+
     /** A message of the current term that is not for {@link Voting}. */
     void received(Message message);
 

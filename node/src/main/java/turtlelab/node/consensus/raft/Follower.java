@@ -52,6 +52,11 @@ final class Follower implements Behaviour {
     }
 
     @Override
+    public int ticksToDuty() {
+        return reads.areAsked() ? 1 : Math.max(1, core.timer.timeout() - core.timer.elapsed());
+    }
+
+    @Override
     public void received(Message message) {
         switch (message) {
             case Message.Append append -> {

@@ -27,6 +27,10 @@ final class ForwardedReads {
         }
     }
 
+    boolean areAsked() {
+        return !asked.isEmpty();
+    }
+
     /** A request may be lost: it is repeated after a heartbeat interval. */
     void tick() {
         if (!asked.isEmpty() && ++ticksWaited >= core.config.heartbeatTicks()) {

@@ -52,7 +52,8 @@ final class Leader implements Behaviour {
         return replication.peers();
     }
 
-    int ticksToDuty() {
+    @Override
+    public int ticksToDuty() {
         return Math.min(ticksToBeat, ticksToCheck);
     }
 

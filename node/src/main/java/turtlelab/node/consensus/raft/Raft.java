@@ -90,6 +90,11 @@ public final class Raft {
         return core.out.take(disk, committed, change);
     }
 
+    /** Which tick from now is the first that may do more than count; 1 is the next. */
+    public int ticksToDuty() {
+        return handover.pending() ? 1 : role.ticksToDuty();
+    }
+
     public boolean leads() {
         return role instanceof Leader;
     }

@@ -46,11 +46,11 @@ import turtlelab.node.consensus.raft.tally.Glimpse;
 public final class RaftConsensus implements Consensus, MessageSink {
     private static final int BATCH = 2_048;
     private static final int LANE_BATCH = 4_096;
-    private static final int MOST_TICKS_AT_ONCE = 10;
     private static final long STOP_MILLIS = 5_000;
 
     private final Clockwork clockwork;
     private final Parts parts;
+    private final Metronome metronome;
     private final Inbox inbox;
     private final EngineLoop loop;
     private final LogWriter wal;
@@ -62,13 +62,14 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private volatile boolean left;
     private volatile Status status;
 
-    /** By the time of the cluster. Of the engine's thread. */
-    private long nextTick;
+    /** Whether the engine has gone on since {@link #status} was taken. Of the engine's thread. */
+    private boolean outdated;
 
     private RaftConsensus(EngineConfig config, Clockwork clockwork, Parts parts)
             throws IOException {
         this.clockwork = clockwork;
         this.parts = parts;
+        this.metronome = new Metronome(clockwork.time(), clockwork.tick());
         this.inbox = new Inbox(parts.thread());
         var recovered = parts.machine().recovered();
         var applyWork = new ApplyWork(parts.machine(), recovered);
@@ -175,8 +176,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
     }
 
     private Seen see(int entries) {
-        var toNextTick = Duration.ofNanos(nextTick - clusterNanos());
-        return new Seen(loop.raft().glimpse(entries), clockwork.tick(), toNextTick);
+        return new Seen(loop.raft().glimpse(entries), clockwork.tick(), metronome.toNextTick());
     }
 
     @Override
@@ -239,19 +239,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private void run() {
         try {
             var events = new ArrayList<Event>();
-            nextTick = clusterNanos();
+            metronome.start();
             while (!stopping) {
-                tick();
-                inbox.drain(events, BATCH);
-                if (events.isEmpty()) {
-                    inbox.await(rest());
-                    continue;
-                }
-                events.forEach(loop::handle);
-                events.clear();
-                if (flush() || clockwork.time().isSlowed()) { // then the next tick is far
-                    status = loop.status();
-                }
+                turn(events);
             }
             inbox.drain(events, Integer.MAX_VALUE);
             events.forEach(loop::refuse);
@@ -263,13 +253,33 @@ public final class RaftConsensus implements Consensus, MessageSink {
         }
     }
 
-    private long clusterNanos() {
-        return clockwork.time().ofCluster().nanos();
+    /** The ticks that are due, then what has happened, and a rest when nothing has. */
+    private void turn(List<Event> events) throws IOException {
+        int ticks = metronome.due();
+        for (int i = 0; i < ticks; i++) {
+            loop.handle(Event.TICK);
+        }
+        if (ticks > 0) {
+            flush();
+            publish();
+        }
+        inbox.drain(events, BATCH);
+        if (events.isEmpty()) {
+            inbox.await(metronome.rest(outdated ? 1 : loop.ticksToDuty()));
+            return;
+        }
+        events.forEach(loop::handle);
+        events.clear();
+        outdated = true;
+        // In slow time the next tick is far; after a rest, it shall not have to be waited for.
+        if (flush() || ticks > 1 || clockwork.time().isSlowed()) {
+            publish();
+        }
     }
 
-    /** Slow time may be quick again at any moment, so it is looked at as often as ever. */
-    private long rest() {
-        return clockwork.time().isSlowed() ? clockwork.tick().toNanos() : nextTick - clusterNanos();
+    private void publish() {
+        status = loop.status();
+        outdated = false;
     }
 
     /**
@@ -282,23 +292,6 @@ public final class RaftConsensus implements Consensus, MessageSink {
         wal.dispatch(inbox.isEmpty());
         apply.dispatch(inbox.isEmpty());
         return changed;
-    }
-
-    /** Ticks as often as due; a node that was paused does not make up for all of it. */
-    private void tick() throws IOException {
-        long now = clusterNanos();
-        if (now - nextTick < 0) {
-            return;
-        }
-        long step = clockwork.tick().toNanos();
-        long due = Math.min((now - nextTick) / step + 1, MOST_TICKS_AT_ONCE);
-        for (long i = 0; i < due; i++) {
-            loop.handle(Event.TICK);
-        }
-        flush();
-        status = loop.status();
-        long next = nextTick + due * step;
-        nextTick = now - next >= 0 ? now + step : next;
     }
 
     /** Whoever is still at work when all else has been closed can only fail: that is no news. */

@@ -46,6 +46,8 @@ public final class Violation extends RuntimeException {
         ONE_CHANGE,
         /** Only voters campaign, and none that has yet to apply a committed change of members. */
         VOTERS_ONLY,
+        /** A tick that a node may sleep through does nothing but count. */
+        QUIET_TICKS,
         /** A node that should run stops, or throws. */
         NODE_STOPPED,
         /** With a healed quorum, writes and reads succeed within a bounded time. */
