@@ -35,6 +35,9 @@ import turtlelab.labctl.lab.Ports;
 /** Real etcds behind our name server: found by it, compared with it, published in it. */
 class DnsDiscoveryTest {
     private static final String DOMAIN = "lab.test";
+    private static final List<String> V2_PATIENCE = List.of("--timeout=20s", "--total-timeout=60s");
+    private static final List<String> V3_PATIENCE =
+            List.of("--dial-timeout=60s", "--command-timeout=60s");
 
     @TempDir Path folder;
     private final List<EtcdProcess> etcds = new ArrayList<>();
@@ -135,6 +138,8 @@ class DnsDiscoveryTest {
     private String ctl(String... words) throws Exception {
         var all = new ArrayList<>(List.of("ctl"));
         all.addAll(List.of(words));
+        // A busy machine changes no word of an answer.
+        all.addAll(1, all.contains("cluster-health") ? V2_PATIENCE : V3_PATIENCE);
         return labctl(Map.of("TURTLE_DNS_SERVER", at()), all);
     }
 
