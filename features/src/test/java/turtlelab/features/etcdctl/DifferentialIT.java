@@ -3,19 +3,17 @@ package turtlelab.features.etcdctl;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Future;
-import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.ctl.Ran;
 import turtlelab.ctl.RealEtcd;
@@ -24,13 +22,15 @@ import turtlelab.join.base.Thorough;
 /**
  * The command lines of {@code differential.txt} by Debian's etcdctl and by ours, each on a fresh
  * etcd and on a fresh turtled of its own: stdout, stderr and exit code must be equal. Whoever knows
- * the original shall not notice at which of the four he sits.
+ * the original shall not notice at which of the four he sits. {@code differential.said} holds what
+ * the originals say; {@code -Detcdctl.record=true} writes it anew from those of this machine.
  */
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DifferentialIT {
 
     private static final Pattern GRANT = Pattern.compile("lease (\\p{XDigit}{16}) granted");
-    private static final Duration LIMIT = Duration.ofMinutes(20);
+    private static final Path SAID =
+            Path.of("src/test/resources/turtlelab/features/etcdctl/differential.said");
     private static final String MIXED = "a pair of one original and one of ours";
 
     private static final List<CtlLine> LINES = CtlLine.read("differential.txt");
@@ -46,17 +46,18 @@ class DifferentialIT {
                 throws InterruptedException;
     }
 
-    /** What Debian's etcdctl says at the real etcd. */
-    private Future<List<String>> original;
-
-    @BeforeAll
-    void askTheOriginals(@TempDir Path data) {
-        var reason = "etcd and etcdctl are not installed: no comparison with the original";
-        if (!RealEtcd.isInstalled()) System.err.println("skipped: " + reason);
-        assumeTrue(RealEtcd.isInstalled(), reason);
-        var asking = new FutureTask<>(() -> onEtcd(data, Ran::debians));
-        Thread.ofPlatform().daemon().name("originals").start(asking);
-        original = asking;
+    @Test
+    @Order(1)
+    void theOriginalsSayWhatIsRecorded() throws Exception {
+        boolean records = Boolean.getBoolean("etcdctl.record");
+        if (!records) {
+            assumeOriginals("the originals alone");
+        }
+        var said = onEtcd(Ran::debians);
+        if (records) {
+            said.write(SAID);
+        }
+        assertOriginal(said);
     }
 
     @Test
@@ -66,14 +67,14 @@ class DifferentialIT {
 
     @Test
     void soDoesDebiansEtcdctlAtTurtled() throws Exception {
-        Thorough.only(MIXED);
+        assumeOriginals(MIXED);
         assertOriginal(onTurtled(Ran::debians));
     }
 
     @Test
     void soDoesOurEtcdctlAtEtcd() throws Exception {
-        Thorough.only(MIXED);
-        assertOriginal(onEtcd(folder, Ran::ours));
+        assumeOriginals(MIXED);
+        assertOriginal(onEtcd(Ran::ours));
     }
 
     @Test
@@ -93,43 +94,34 @@ class DifferentialIT {
         return Ran.ours(Map.of(), words.split(" ")).out();
     }
 
-    private void assertOriginal(List<String> actual) throws Exception {
-        var expected = original.get(LIMIT.toMinutes(), TimeUnit.MINUTES);
-        var differences = new ArrayList<String>();
-        for (int i = 0; i < LINES.size(); i++) {
-            if (!actual.get(i).equals(expected.get(i))) {
-                differences.add(
-                        "%s %s says %s instead of %s"
-                                .formatted(
-                                        LINES.get(i).api(),
-                                        LINES.get(i).words(),
-                                        inOneLine(actual.get(i)),
-                                        inOneLine(expected.get(i))));
-            }
-        }
-        assertThat(differences).isEmpty();
+    private static void assumeOriginals(String what) {
+        Thorough.only(what);
+        var reason = "etcd and etcdctl are not installed: no comparison with the original";
+        if (!RealEtcd.isInstalled()) System.err.println("skipped: " + reason);
+        assumeTrue(RealEtcd.isInstalled(), reason);
     }
 
-    /** What a long report is cut to still names the command. */
-    private static String inOneLine(String shown) {
-        return "«" + shown.strip().replace("\n", "⏎") + "»";
+    private static void assertOriginal(Answers actual) throws IOException {
+        assertThat(actual.differencesFrom(Answers.read(SAID)))
+                .as("after a change of the command lines, -Detcdctl.record=true")
+                .isEmpty();
     }
 
-    private static List<String> onEtcd(Path data, Program program) throws Exception {
-        try (var etcd = RealEtcd.start(data)) {
-            return play(LINES, program, etcd.url());
+    private Answers onEtcd(Program program) throws Exception {
+        try (var etcd = RealEtcd.start(folder)) {
+            return new Answers(play(LINES, program, etcd.url()));
         }
     }
 
     /** A fresh node for each API; the lines of v2 stand first. */
-    private List<String> onTurtled(Program program) throws Exception {
+    private Answers onTurtled(Program program) throws Exception {
         var said = new ArrayList<String>();
         for (var lines : List.of(V2, V3)) {
             try (var node = OwnNode.start(Files.createTempDirectory(folder, "turtled"))) {
                 said.addAll(play(lines, program, node.url()));
             }
         }
-        return said;
+        return new Answers(said);
     }
 
     private static List<String> play(List<CtlLine> lines, Program program, String url)
@@ -141,7 +133,7 @@ class DifferentialIT {
             var ran = program.run(line.environmentAt(url), line.input(), words);
             var grant = GRANT.matcher(ran.out());
             lease = grant.find() ? grant.group(1) : lease;
-            shown.add(line.shown(ran));
+            shown.add(Answers.block(line, line.shown(ran)));
         }
         return shown;
     }

@@ -1,0 +1,59 @@
+package turtlelab.features.etcdctl;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * What an etcdctl said to each of its command lines, in the form in which it is kept in a file.
+ *
+ * @param blocks a command line behind {@code $}, and what came of it behind bars
+ */
+record Answers(List<String> blocks) {
+
+    private static final Pattern BLOCK = Pattern.compile("(?m)^(?=\\$ )");
+    private static final Pattern UNSEEN =
+            Pattern.compile("[\\\\\\x00-\\x09\\x0b-\\x1f\\x7f]|(?m) $");
+
+    static Answers read(Path file) throws IOException {
+        return new Answers(List.of(BLOCK.split(Files.readString(file), -1)));
+    }
+
+    static String block(CtlLine line, String shown) {
+        var block = new StringBuilder("$ " + line.api());
+        line.words().forEach(word -> block.append(' ').append(word));
+        shown.lines().forEach(it -> block.append(it.isEmpty() ? "\n|" : "\n| ").append(it));
+        return UNSEEN.matcher(block + "\n").replaceAll(it -> escaped(it.group().charAt(0)));
+    }
+
+    /** What an editor would hide or drop. */
+    private static String escaped(char character) {
+        return Matcher.quoteReplacement("\\x%02x".formatted((int) character));
+    }
+
+    void write(Path file) throws IOException {
+        Files.writeString(file, String.join("", blocks));
+    }
+
+    /** Each in one line, so that a long report that is cut still names the command. */
+    List<String> differencesFrom(Answers expected) {
+        if (blocks.size() != expected.blocks.size()) {
+            return List.of(blocks.size() + " answers instead of " + expected.blocks.size());
+        }
+        var differences = new ArrayList<String>();
+        for (int i = 0; i < blocks.size(); i++) {
+            if (!blocks.get(i).equals(expected.blocks.get(i))) {
+                differences.add(inOneLine(i) + " instead of " + expected.inOneLine(i));
+            }
+        }
+        return differences;
+    }
+
+    private String inOneLine(int block) {
+        return "«" + blocks.get(block).strip().replace("\n", "⏎") + "»";
+    }
+}
