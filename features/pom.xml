@@ -130,16 +130,15 @@
           <argLine>${test.java}</argLine>
         </configuration>
       </plugin>
-      <!-- Scenarios raise real clusters, so they run after packaging. Several classes at a time, each
-           in a process of its own: the scenarios on our node beside those on the real etcd (a feature
-           tests the promise, not our code), then etcdctl and the transcripts. .ci/manual plays the
-           manual. -->
+      <!-- Scenarios raise real clusters, so they run after packaging, several classes at a time. With
+           the real etcd beside our node (a feature tests the promise, not our code) each class has a
+           process of its own, since a process plays on one engine. .ci/manual plays the manual. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <configuration>
           <forkCount>${lab.processes}</forkCount>
-          <reuseForks>false</reuseForks>
+          <reuseForks>${oracle.skip}</reuseForks>
           <runOrder>alphabetical</runOrder>
           <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
           <excludes>
@@ -157,6 +156,7 @@
             <lab.patience>${lab.patience}</lab.patience>
             <lab.stages>${lab.stages}</lab.stages>
             <lab.tls>${lab.tls}</lab.tls>
+            <labctl.ownJava>${project.basedir}/../labctl/bin/launch</labctl.ownJava>
             <oracle.skip>${oracle.skip}</oracle.skip>
             <serenity.outputDirectory>${serenity.report}</serenity.outputDirectory>
           </systemPropertyVariables>

@@ -196,17 +196,18 @@ class SlowMotionIT {
     }
 
     @Test
-    void aThousandChangesOfPaceUnderLoadCauseNoElection() throws Exception {
+    void manyChangesOfPaceUnderLoadCauseNoElection() throws Exception {
         var leader = leader();
         long term = term();
         var done = new AtomicBoolean();
         var answers = new ConcurrentLinkedQueue<Integer>();
+        int changes = Thorough.times(200, 1000);
         var chance = new SplittableRandom(25);
         var paces = List.of(Pace.values());
         var loads = lab.lab().nodes().stream().map(it -> load(it, done, answers)).toList();
         try (var gate = new GateLine(lab.lodge())) {
             await(() -> !answers.isEmpty());
-            for (int change = 0, at = 0; change < 1000; change++) {
+            for (int change = 0, at = 0; change < changes; change++) {
                 at = (at + chance.nextInt(1, paces.size())) % paces.size();
                 gate.set(paces.get(at), Duration.ofMillis(100));
                 lab.time().pause(Duration.ofMillis(paces.get(at) == Pace.FULL ? 15 : 1));

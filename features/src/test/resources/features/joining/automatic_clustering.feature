@@ -25,6 +25,7 @@ Feature: Hosts make a cluster of themselves
 
   Rule: Whoever dies is replaced by whoever waits
 
+    @uses-up-its-hosts
     Scenario: The host that leads is killed
       Given 4 hosts that volunteer for a cluster of 3
       When the leading host is killed

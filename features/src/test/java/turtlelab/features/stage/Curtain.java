@@ -6,6 +6,7 @@ import static net.serenitybdd.screenplay.actors.OnStage.setTheStage;
 import io.cucumber.java.After;
 import io.cucumber.java.AfterAll;
 import io.cucumber.java.Before;
+import io.cucumber.java.BeforeAll;
 import io.cucumber.java.Scenario;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -28,6 +29,12 @@ public final class Curtain {
     public static final String LEFT_OUT = "lab.left-out";
 
     private static final String NEEDS = "@needs-";
+
+    /** Both programs are rehearsed side by side, and each lab's warden starts from that. */
+    @BeforeAll
+    public static void buildThePrograms() {
+        Built.program("labctl/bin/labctl");
+    }
 
     @Before(order = 0)
     public void theRunIsWanted() {

@@ -10,6 +10,7 @@ import static org.hamcrest.Matchers.not;
 import static turtlelab.features.stage.VolunteerStage.theHosts;
 import static turtlelab.features.steps.Words.theOperator;
 
+import io.cucumber.java.After;
 import io.cucumber.java.AfterAll;
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
@@ -83,6 +84,12 @@ public final class VolunteerSteps {
                         eventually(seeThat(complaint(), containsString(complaint)))
                                 .waitingForNoLongerThan(limit.toMillis())
                                 .milliseconds());
+    }
+
+    /** Those that are left would be of no use to anybody, and keep the machine busy. */
+    @After("@uses-up-its-hosts")
+    public void whatIsUsedUpMakesRoom() throws InterruptedException {
+        theHosts().clear();
     }
 
     @AfterAll

@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.join.base.Thorough;
 
 /** The second seed's last listing as it was printed, by Debian's etcdctl and by ours. */
 class SeedIdentitiesIT {
@@ -14,6 +15,7 @@ class SeedIdentitiesIT {
 
     @BeforeAll
     static void build() throws Exception {
+        Thorough.only("five nodes grow once more; the IDs themselves have tests in node");
         Walk.build();
     }
 

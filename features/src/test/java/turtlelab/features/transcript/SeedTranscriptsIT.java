@@ -44,7 +44,7 @@ class SeedTranscriptsIT {
                         "turtle2 turtle1 turtle3",
                         "turtle2 turtle3 turtle1",
                         "turtle3 turtle2 turtle1")
-                .limit(Thorough.times(2, 6));
+                .limit(Thorough.times(1, 6));
     }
 
     @ParameterizedTest

@@ -41,7 +41,7 @@ start() {
 # settled: waits until every member is healthy. The probe is the etcdctl that starts soonest.
 settled() {
     ETCDCTL_API=2 timeout 60 \
-        sh -c 'until probe cluster-health; do sleep 0.1; done' >/dev/null 2>&1
+        sh -c 'until probe cluster-health; do sleep 0.3; done' >/dev/null 2>&1
 }
 
 # listen ADDRESS: the flags of a node that has only this address.

@@ -29,21 +29,18 @@ public final class OwnJava {
             Pattern.compile(
                     "-XX:(AOTCache=|\\+UnlockDiagnostic|ArchiveRelocation|-AOT\\w+Caching).*");
 
+    /**
+     * The system property by which a program that has labctl's classes in it, and so no cache for
+     * them, names {@code labctl/bin/launch}.
+     */
+    private static final String LAUNCHER = "labctl.ownJava";
+
     private OwnJava() {}
 
     /** The command that runs this main class. */
     public static Command running(String main, List<String> arguments) {
-        var words =
-                new ArrayList<>(
-                        List.of(
-                                Path.of(System.getProperty("java.home"), "bin", "java")
-                                        .toString()));
-        ProcessHandle.current().info().arguments().stream()
-                .flatMap(Stream::of)
-                .filter(CACHE.asMatchPredicate())
-                .forEach(words::add);
-        words.addAll(JAVA);
-        words.add(main);
+        var launcher = System.getProperty(LAUNCHER);
+        var words = launcher == null ? likeThisJava(main) : byLauncher(launcher, main);
         words.addAll(arguments);
         var environment = new HashMap<>(System.getenv());
         environment.put(
@@ -55,5 +52,24 @@ public final class OwnJava {
         environment.put(
                 "TURTLE_BUILD", "never"); // a node that it starts again is the one that was killed
         return Command.of(words).with(environment);
+    }
+
+    private static List<String> likeThisJava(String main) {
+        var words = new ArrayList<String>();
+        words.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ProcessHandle.current().info().arguments().stream()
+                .flatMap(Stream::of)
+                .filter(CACHE.asMatchPredicate())
+                .forEach(words::add);
+        words.addAll(JAVA);
+        words.add(main);
+        return words;
+    }
+
+    private static List<String> byLauncher(String launcher, String main) {
+        var words = new ArrayList<>(List.of(launcher, "labctl", "labctl", main));
+        words.addAll(JAVA);
+        words.add("--");
+        return words;
     }
 }

@@ -326,6 +326,7 @@ class AutomaticClusterTest {
     @Test
     @Execution(CONCURRENT)
     void allThatAreKilledAtOnceComeBackWithTheirData() throws Exception {
+        Thorough.only("the next test once more, with processes");
         try (var stage = new HostStage(folder, 149)) {
             var all =
                     List.of(

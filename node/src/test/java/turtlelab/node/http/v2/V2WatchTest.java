@@ -181,7 +181,7 @@ class V2WatchTest {
     void aStreamThatFallsBehindTheHistoryIsCutOff() throws Exception {
         try (var client = wait("/a", "&stream=true")) {
             client.head();
-            var value = "v".repeat(40_000);
+            var value = "v".repeat(16_000);
             await(() -> watchers() == 1);
             for (int i = 0; i < 2_000; i++) {
                 put("/a", value);

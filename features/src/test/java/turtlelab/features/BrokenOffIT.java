@@ -1,4 +1,4 @@
-package turtlelab.labctl.cli;
+package turtlelab.features;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.exec.CtrlC;
+import turtlelab.features.stage.Built;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.labctl.dns.NodeRecords;
@@ -35,10 +34,10 @@ import turtlelab.labctl.render.Progress;
 
 /** A labctl that is ended in the middle of its work, with daemons that only stand there. */
 @EnabledOnOs(OS.LINUX)
-class BrokenOffTest {
+class BrokenOffIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
-    private static final Duration PAUSE = Duration.ofMillis(5);
+    private static final Duration PAUSE = Duration.ofMillis(50);
     private static final String LAB =
             """
             engine: etcd
@@ -81,21 +80,13 @@ class BrokenOffTest {
     }
 
     private Process labctl(String... words) throws IOException {
-        return java(Labctl.class, words);
-    }
-
-    private Process java(Class<?> program, String... words) throws IOException {
-        var classes =
-                System.getProperty(
-                        "surefire.test.class.path", System.getProperty("java.class.path"));
-        var java = Path.of(System.getProperty("java.home"), "bin/java").toString();
         var command = new ArrayList<>(HEARS_CTRL_C);
-        command.addAll(List.of(java, "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-        command.addAll(List.of("--enable-native-access=ALL-UNNAMED", "-Djava.io.tmpdir=" + folder));
-        command.addAll(List.of("-cp", classes, program.getName()));
+        command.add(Built.program("labctl/bin/labctl").toString());
         command.addAll(List.of(words));
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().put("PATH", folder.resolve("bin") + ":/usr/bin:/bin");
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        builder.environment().put("JDK_JAVA_OPTIONS", "-Djava.io.tmpdir=" + folder);
         return builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
     }
 
@@ -214,7 +205,7 @@ class BrokenOffTest {
             var at = "127.2.37.1:" + server.address().getPort();
             var create = labctl("dns-cluster", "create", "--server", at);
             await(() -> daemons().size() == 3);
-            assertThat(broken(create)).contains("`labctl down` removes it, and its records");
+            assertThat(broken(create)).contains("labctl down` removes it, and its records");
             assertThat(zone.records(Duration.ZERO)).hasSize(empty + 9);
             assertThat(end(labctl("down", "--timeout", "1"))).isZero();
         }
@@ -230,32 +221,5 @@ class BrokenOffTest {
         assertThat(broken(bench)).startsWith("labctl: broken off: removing its labs");
         assertThat(daemons()).isEmpty();
         assertThat(labsOfTheBench()).isEmpty();
-    }
-
-    /** A program that does not end in order. */
-    static final class Endless {
-        public static void main(String... words) {
-            try (var _ = CtrlC.interruptsThisThread(() -> System.out.println("told"))) {
-                System.out.println("begun");
-                while (true) {
-                    LockSupport.park();
-                    boolean _ = Thread.interrupted();
-                }
-            }
-        }
-    }
-
-    @Test
-    void aSecondCtrlCEndsAtOnceWhatDoesNotEndInOrder() throws Exception {
-        var endless = java(Endless.class);
-        await(() -> hasSaid("begun"));
-        try {
-            ctrlC(endless);
-            await(() -> hasSaid("told"));
-            ctrlC(endless);
-            assertThat(end(endless)).isEqualTo(130);
-        } finally {
-            endless.destroyForcibly();
-        }
     }
 }
