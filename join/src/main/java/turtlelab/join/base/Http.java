@@ -24,15 +24,26 @@ public final class Http {
      * What to send.
      *
      * @param body with its content type; empty for none
+     * @param repeatable whether the JDK may send it again, unasked, when a connection breaks
      */
     public record Request(
-            String method, String url, String contentType, String body, String token) {
+            String method,
+            String url,
+            String contentType,
+            String body,
+            String token,
+            boolean repeatable) {
         public Request(String method, String url, String contentType, String body) {
-            this(method, url, contentType, body, "");
+            this(method, url, contentType, body, "", true);
         }
 
         public Request withToken(String other) {
-            return new Request(method, url, contentType, body, other);
+            return new Request(method, url, contentType, body, other, repeatable);
+        }
+
+        /** For a request with a body that must not be carried out twice, or may be. */
+        public Request repeatable(boolean may) {
+            return new Request(method, url, contentType, body, token, may);
         }
 
         public static Request get(String url) {
@@ -82,6 +93,14 @@ public final class Http {
 
     /** The same with certificates, where the URL wants them. */
     public static Reply send(Request request, Duration limit, Tls tls) throws IOException {
+        var reply = sendOnce(request, limit, tls);
+        // The JDK drops the text of this refusal of a streamed request. Nothing was done.
+        return reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED && !request.repeatable()
+                ? sendOnce(request.repeatable(true), limit, tls)
+                : reply;
+    }
+
+    private static Reply sendOnce(Request request, Duration limit, Tls tls) throws IOException {
         var connection = open(request, limit, tls);
         try {
             connection.connect();
@@ -128,6 +147,10 @@ public final class Http {
         if (!request.contentType().isEmpty()) {
             connection.setRequestProperty("Content-Type", request.contentType());
             connection.setDoOutput(true);
+        }
+        if (!request.repeatable()) { // what is streamed, the JDK does not send again
+            connection.setFixedLengthStreamingMode(
+                    request.body().getBytes(StandardCharsets.UTF_8).length);
         }
         return connection;
     }

@@ -124,7 +124,8 @@ public final class Cluster {
                 return read(
                         PlainText.send(
                                 Http.Request.postJson(url + path, Json.write(body))
-                                        .withToken(pass.token()),
+                                        .withToken(pass.token())
+                                        .repeatable(repeatable),
                                 limit,
                                 pass.tls()));
             } catch (IOException e) {

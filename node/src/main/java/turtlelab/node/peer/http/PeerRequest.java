@@ -38,7 +38,7 @@ record PeerRequest(String method, String url, String body, Duration patience) {
         connection.setConnectTimeout((int) CONNECT.toMillis());
         connection.setReadTimeout((int) patience.toMillis());
         connection.setInstanceFollowRedirects(false);
-        if (!body.isEmpty()) {
+        if (method.equals("POST")) { // what is streamed, the JDK does not send again
             var bytes = body.getBytes(StandardCharsets.UTF_8);
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(bytes.length);
