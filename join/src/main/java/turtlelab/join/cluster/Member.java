@@ -24,6 +24,11 @@ public record Member(
         return !name.isEmpty() || !clientUrls.isEmpty();
     }
 
+    /** Whether it is the entry for a node at these URLs that has yet to start. */
+    public boolean waitsFor(List<String> urls) {
+        return !started() && peerUrls.equals(urls);
+    }
+
     /** For sentences: the name, or where a nameless one lives. */
     public String shown() {
         return name.isEmpty() ? hex() + " at " + String.join(",", peerUrls) : name;

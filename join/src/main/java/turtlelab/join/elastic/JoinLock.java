@@ -36,16 +36,17 @@ final class JoinLock implements AutoCloseable {
             Cluster cluster, String name, Patience patience, Clock clock, Journal journal)
             throws IOException, ClusterRefused, InterruptedException {
         var keys = new KeySpace(cluster);
+        var insistence = new Insistence(cluster, clock);
         var begin = clock.nanos();
         var own = name + " " + UUID.randomUUID();
         var seen = new KeySpace.Item(KEY, "", -1, -1);
         var seenSince = begin;
         while (true) {
-            var taken = keys.putIfAt(KEY, 0, own);
+            var taken = insistence.on(_ -> keys.putIfAt(KEY, 0, own));
             if (taken.isPresent()) {
                 return Optional.of(new JoinLock(keys, journal, taken.get()));
             }
-            var held = keys.get(KEY);
+            var held = insistence.on(_ -> keys.get(KEY));
             if (held.filter(it -> it.value().equals(own)).isPresent()) { // the answer was lost
                 return Optional.of(new JoinLock(keys, journal, held.get().modified()));
             }
@@ -55,7 +56,8 @@ final class JoinLock implements AutoCloseable {
                 journal.note("another joiner, %s, is at work: waiting".formatted(joiner(seen)));
             }
             if (held.isPresent() && clock.since(seenSince).compareTo(patience.abandoned()) >= 0) {
-                var stolen = keys.putIfAt(KEY, seen.modified(), own);
+                var left = seen.modified();
+                var stolen = insistence.on(_ -> keys.putIfAt(KEY, left, own));
                 if (stolen.isPresent()) {
                     journal.warn(
                             "the join of %s was abandoned: taken over".formatted(joiner(seen)));

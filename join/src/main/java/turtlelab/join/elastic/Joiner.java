@@ -129,7 +129,7 @@ public final class Joiner {
         try {
             return request.own().fresh()
                     ? new Newcomer(cluster, source, request, clock, journal).join(room(size))
-                    : new Returner(cluster, source, request, journal).rejoin();
+                    : new Returner(cluster, source, request, clock, journal).rejoin();
         } catch (IOException e) {
             return undecided(Reason.of(e));
         } catch (ClusterRefused e) {

@@ -28,8 +28,6 @@ import turtlelab.join.registry.RegistryRefused;
 final class Newcomer {
     private static final Duration QUICK_JOIN = Duration.ofSeconds(30);
     private static final Duration STEALING = Duration.ofSeconds(15);
-    private static final Duration REFUSED_FOR = Duration.ofSeconds(12);
-    private static final Duration PAUSE = Duration.ofMillis(500);
 
     /** What makes room, behind elastic-etcd's words. */
     private static final String ROOM = ": raise --cluster-size, or remove a member first";
@@ -146,7 +144,7 @@ final class Newcomer {
     private Optional<Member> prepared(Picture picture) {
         return picture.members().stream()
                 .map(Picture.Seen::member)
-                .filter(it -> !it.started() && it.peerUrls().equals(request.own().peerUrls()))
+                .filter(it -> it.waitsFor(request.own().peerUrls()))
                 .findFirst();
     }
 
@@ -254,7 +252,7 @@ final class Newcomer {
             return;
         }
         journal.note("removing the dead member %s".formatted(member.shown()));
-        insist(() -> cluster.remove(member.id()));
+        insist(changes -> changes.remove(member.id()));
         try {
             source.forget(member.hex());
         } catch (IOException e) {
@@ -303,7 +301,7 @@ final class Newcomer {
             var others = cluster.members().stream().filter(it -> !removedOnPaper.contains(it.id()));
             return joined(Stream.concat(others, Stream.of(self)).toList(), self);
         }
-        var added = insist(() -> cluster.add(own.peerUrls(), learner));
+        var added = insist(changes -> changes.add(own.peerUrls(), learner));
         journal.note(
                 "added as %s %s".formatted(learner ? "learner" : "voter", added.member().hex()));
         try {
@@ -318,32 +316,24 @@ final class Newcomer {
     }
 
     private interface Change<T> {
-        T make() throws IOException, ClusterRefused;
+        T make(Insistence changes) throws IOException, ClusterRefused, InterruptedException;
     }
 
-    /** etcd refuses while its own look at the members is younger than five seconds. */
     private <T> T insist(Change<T> change) throws IOException, InterruptedException, Stop {
-        var begin = clock.nanos();
-        while (true) {
-            try {
-                return change.make();
-            } catch (ClusterRefused e) {
-                var text = String.valueOf(e.getMessage());
-                if (text.contains("exists")) {
-                    throw new Stop(Kind.RACE, "somebody else was quicker: " + text);
-                }
-                if (!e.passing()) {
-                    throw new Stop(Kind.GUARD, "the cluster refuses: " + text);
-                }
-                if (clock.since(begin).compareTo(REFUSED_FOR) >= 0) {
-                    throw new Stop(
-                            Kind.GUARD,
-                            "the cluster refuses for %d s: %s; bring its dead members back, or"
-                                            .formatted(REFUSED_FOR.toSeconds(), text)
-                                    + " remove them");
-                }
-                clock.pause(PAUSE);
+        try {
+            return change.make(new Insistence(cluster, clock));
+        } catch (ClusterRefused e) {
+            var text = String.valueOf(e.getMessage());
+            if (text.contains("exists")) {
+                throw new Stop(Kind.RACE, "somebody else was quicker: " + text);
             }
+            if (!e.passing()) {
+                throw new Stop(Kind.GUARD, "the cluster refuses: " + text);
+            }
+            throw new Stop(
+                    Kind.GUARD,
+                    "the cluster refuses for %d s: %s; bring its dead members back, or remove them"
+                            .formatted(Insistence.LONGEST.toSeconds(), text));
         }
     }
 

@@ -3,6 +3,7 @@ package turtlelab.join.elastic;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.join.base.Clock;
 import turtlelab.join.base.Reason;
 import turtlelab.join.cluster.Cluster;
 import turtlelab.join.cluster.ClusterRefused;
@@ -15,9 +16,9 @@ import turtlelab.join.registry.RegistryRefused;
  * A node that has data and comes back: still a member, or removed meanwhile, or moved to another
  * address, which the cluster and the source have to be told.
  */
-record Returner(Cluster cluster, Source source, JoinRequest request, Journal journal) {
+record Returner(Cluster cluster, Source source, JoinRequest request, Clock clock, Journal journal) {
 
-    JoinResult rejoin() throws IOException, ClusterRefused {
+    JoinResult rejoin() throws IOException, ClusterRefused, InterruptedException {
         var own = request.own();
         var members = cluster.members();
         var self = find(members, own);
@@ -51,7 +52,8 @@ record Returner(Cluster cluster, Source source, JoinRequest request, Journal jou
     }
 
     /** The data dir knows who it is; the cluster must know where. */
-    private JoinResult move(Member member) throws IOException, ClusterRefused {
+    private JoinResult move(Member member)
+            throws IOException, ClusterRefused, InterruptedException {
         var urls = request.own().peerUrls();
         boolean dry = request.manner().dryRun();
         journal.note(
@@ -66,7 +68,7 @@ record Returner(Cluster cluster, Source source, JoinRequest request, Journal jou
             var others = cluster.members().stream().map(it -> it.equals(member) ? moved : it);
             return joined(others.toList(), moved);
         }
-        var members = cluster.update(member.id(), urls);
+        var members = new Insistence(cluster, clock).on(_ -> cluster.update(member.id(), urls));
         try {
             source.note(member.hex(), request.own().entry());
         } catch (IOException e) {

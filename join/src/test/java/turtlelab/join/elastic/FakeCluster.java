@@ -10,7 +10,11 @@ import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +42,9 @@ final class FakeCluster implements AutoCloseable {
     /** Whether they have not yet published where they serve clients. */
     BooleanSupplier starting = () -> false;
 
+    /** The next calls of a path that are left without an answer, in their order. */
+    private final Map<String, Deque<Loss>> losses = new HashMap<>();
+
     boolean lockIsAlive;
     private final Map<Long, List<HttpServer>> faces = new LinkedHashMap<>();
     private final int net;
@@ -45,6 +52,12 @@ final class FakeCluster implements AutoCloseable {
     private long revision = 1;
     private String lock = "";
     private long lockRevision;
+
+    /** What gets lost of a call. */
+    enum Loss {
+        REQUEST,
+        ANSWER
+    }
 
     FakeCluster(int net, int size) {
         this.net = net;
@@ -73,6 +86,10 @@ final class FakeCluster implements AutoCloseable {
     void addByHand(String peerUrl) {
         members.put(ids, new Member(ids, "", List.of(peerUrl), List.of(), false));
         ids++;
+    }
+
+    synchronized void loses(String path, Loss loss, int times) {
+        losses.put(path, new ArrayDeque<>(Collections.nCopies(times, loss)));
     }
 
     Member named(String name) {
@@ -137,63 +154,85 @@ final class FakeCluster implements AutoCloseable {
     }
 
     private synchronized void clientSide(HttpExchange exchange, Member self) throws IOException {
+        var path = exchange.getRequestURI().getPath();
         var body = Json.read(new String(exchange.getRequestBody().readAllBytes(), UTF_8));
+        var loss = losses.getOrDefault(path, new ArrayDeque<>()).poll();
+        var reply = loss == Loss.REQUEST ? null : reply(path, body, self);
+        if (loss == null) {
+            answer(exchange, reply.status(), reply.body());
+        } else {
+            exchange.close();
+        }
+    }
+
+    private record Reply(int status, String body) {
+        static Reply refusal(String text) {
+            return new Reply(400, "{\"message\":\"etcdserver: %s\"}".formatted(text));
+        }
+    }
+
+    private Reply reply(String path, JsonNode body, Member self) {
         var answer = JsonNodeFactory.instance.objectNode();
         answer.putObject("header")
                 .put("cluster_id", "" + cluster)
                 .put("member_id", "" + self.id())
                 .put("revision", "" + ++revision);
-        switch (exchange.getRequestURI().getPath()) {
+        return switch (path) {
             case "/v3/maintenance/status" ->
-                    answer.put("leader", leaderless ? "0" : "1").put("raftTerm", "2");
+                    ok(answer.put("leader", leaderless ? "0" : "1").put("raftTerm", "2"));
             case "/v3/cluster/member/list" -> list(answer);
-            case "/v3/cluster/member/add" -> {
-                var urls = Json.texts(body.path("peerURLs"));
-                if (members.values().stream().anyMatch(it -> it.peerUrls().equals(urls))) {
-                    answer(exchange, 400, "{\"message\":\"etcdserver: Peer URLs already exists\"}");
-                    return;
-                }
-                var learner = body.path("isLearner").asBoolean();
-                var added = new Member(100 + ids++, "", urls, List.of(), learner);
-                members.put(added.id(), added);
-                changes.add("add " + urls + (learner ? " as learner" : ""));
-                answer.set("member", json(added, "ID", "" + added.id()));
-                list(answer);
-            }
-            case "/v3/cluster/member/remove" -> {
-                changes.add("remove " + members.remove(id(body)).name());
-                list(answer);
-            }
-            case "/v3/cluster/member/update" -> {
-                var old = members.get(id(body));
-                var urls = Json.texts(body.path("peerURLs"));
-                members.put(
-                        old.id(),
-                        new Member(old.id(), old.name(), urls, old.clientUrls(), old.learner()));
-                changes.add("update " + old.name() + " " + urls);
-                list(answer);
-            }
-            case "/v3/kv/txn" -> answer.put("succeeded", txn(body));
+            case "/v3/cluster/member/add" -> add(body, answer);
+            case "/v3/cluster/member/remove" -> remove(body, answer);
+            case "/v3/cluster/member/update" -> update(body, answer);
+            case "/v3/kv/txn" -> ok(answer.put("succeeded", txn(body)));
             case "/v3/kv/range" -> range(answer);
-            case "/metrics" -> {
-                answer(exchange, 200, metrics(self));
-                return;
-            }
-            default -> {
-                answer(exchange, 404, "{}");
-                return;
-            }
+            case "/metrics" -> new Reply(200, metrics(self));
+            default -> new Reply(404, "{}");
+        };
+    }
+
+    private static Reply ok(ObjectNode answer) {
+        return new Reply(200, answer.toString());
+    }
+
+    private Reply add(JsonNode body, ObjectNode answer) {
+        var urls = Json.texts(body.path("peerURLs"));
+        if (members.values().stream().anyMatch(it -> it.peerUrls().equals(urls))) {
+            return Reply.refusal("Peer URLs already exists");
         }
-        answer(exchange, 200, answer.toString());
+        var learner = body.path("isLearner").asBoolean();
+        var added = new Member(100 + ids++, "", urls, List.of(), learner);
+        members.put(added.id(), added);
+        changes.add("add " + urls + (learner ? " as learner" : ""));
+        answer.set("member", json(added, "ID", "" + added.id()));
+        return list(answer);
+    }
+
+    private Reply remove(JsonNode body, ObjectNode answer) {
+        if (!members.containsKey(id(body))) {
+            return Reply.refusal("member not found");
+        }
+        changes.add("remove " + members.remove(id(body)).name());
+        return list(answer);
+    }
+
+    private Reply update(JsonNode body, ObjectNode answer) {
+        var old = members.get(id(body));
+        var urls = Json.texts(body.path("peerURLs"));
+        members.put(
+                old.id(), new Member(old.id(), old.name(), urls, old.clientUrls(), old.learner()));
+        changes.add("update " + old.name() + " " + urls);
+        return list(answer);
     }
 
     private static long id(JsonNode body) {
         return Long.parseUnsignedLong(body.path("ID").asText());
     }
 
-    private void list(ObjectNode answer) {
+    private Reply list(ObjectNode answer) {
         var array = answer.putArray("members");
         members.values().forEach(it -> array.add(json(it, "ID", "" + it.id())));
+        return ok(answer);
     }
 
     private static ObjectNode json(Member member, String idField, Object id) {
@@ -223,13 +262,14 @@ final class FakeCluster implements AutoCloseable {
         lockRevision = 1;
     }
 
-    private void range(ObjectNode answer) {
+    private Reply range(ObjectNode answer) {
         if (lockIsAlive) {
             lockRevision = revision;
         }
         if (!lock.isEmpty()) {
             answer.putArray("kvs").addObject().put("value", lock).put("mod_revision", lockRevision);
         }
+        return ok(answer);
     }
 
     private String metrics(Member self) {
