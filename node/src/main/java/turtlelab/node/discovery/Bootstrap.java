@@ -104,8 +104,7 @@ public final class Bootstrap {
                         });
         founders.sort((a, b) -> a.id().compareTo(b.id()));
         var self = ids.getOrDefault(flags.name(), MemberId.NONE);
-        var known = remote.ask(others(flags, cluster)).flatMap(picture -> picture.find(self));
-        if (known.filter(member -> !member.clientUrls().isEmpty()).isPresent()) {
+        if (remote.ask(others(flags, cluster)).filter(it -> it.hasSeenRun(self)).isPresent()) {
             return new Refused(alreadyBootstrapped(self, flags));
         }
         var id = MemberIds.cluster(ids.values());
@@ -133,10 +132,29 @@ public final class Bootstrap {
             return new Refused(silence(others));
         }
         var call = RollCall.of(picture.members(), cluster, comparison);
-        var difference = call.difference();
-        return difference.isPresent()
-                ? new Refused(difference.get())
-                : join(flags, picture, call.find(flags.name()));
+        return call.difference()
+                .map(it -> joinByAnother(flags, cluster).orElse(new Refused(it)))
+                .orElseGet(() -> join(flags, picture, call.find(flags.name())));
+    }
+
+    /**
+     * Who answers first may have yet to apply the addition. So may he who agrees with the list be
+     * behind, which is why one member that has seen this node run is enough to refuse it.
+     */
+    private Optional<BootstrapDecision> joinByAnother(
+            BootstrapFlags flags, InitialCluster cluster) {
+        var pictures = remote.askAll(others(flags, cluster));
+        for (var picture : pictures) {
+            var call = RollCall.of(picture.members(), cluster, comparison);
+            if (call.difference().isEmpty()) {
+                var self = call.find(flags.name());
+                return Optional.of(
+                        pictures.stream().anyMatch(it -> it.hasSeenRun(self.id()))
+                                ? new Refused(alreadyBootstrapped(self.id(), flags))
+                                : join(flags, picture, self));
+            }
+        }
+        return Optional.empty();
     }
 
     private static String silence(List<HttpUrl> others) {

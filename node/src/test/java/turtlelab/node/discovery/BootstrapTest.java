@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.ClusterId;
+import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.Peer;
@@ -25,6 +27,7 @@ final class BootstrapTest {
     private static final MemberId TURTLE1 = MemberId.ofHex("ee274cacce804b21");
 
     private RemoteCluster.@Nullable Picture running;
+    private final List<RemoteCluster.Picture> slower = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
 
     @Test
@@ -219,6 +222,32 @@ final class BootstrapTest {
                 .startsWith("member 8 has already been bootstrapped");
     }
 
+    @Test
+    void whoWasAddedJoinsThoughTheQuickestMemberDoesNotKnowItYet() {
+        var old = member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1");
+        running = picture(old);
+        slower.add(picture(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
+        var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
+        assertThat(decide(flags("turtle1", list, true)))
+                .isInstanceOfSatisfying(
+                        Join.class,
+                        it -> assertThat(it.identity().member()).isEqualTo(new MemberId(8)));
+    }
+
+    @Test
+    void aWipedMemberIsNotLetInByOneThatMissedItsStart() {
+        var old = member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1");
+        running =
+                picture(
+                        old,
+                        member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"),
+                        member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:3"));
+        slower.add(picture(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
+        var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
+        assertThat(refusal(flags("turtle1", list, true)))
+                .startsWith("member 8 has already been bootstrapped");
+    }
+
     private BootstrapDecision decide(BootstrapFlags flags) {
         return bootstrap().decide(flags, Optional.empty());
     }
@@ -230,12 +259,20 @@ final class BootstrapTest {
     private Bootstrap bootstrap() {
         UrlComparison.Resolver hosts =
                 host -> host.equals("turtle1") ? Optional.of("10.0.0.2") : Optional.empty();
-        return new Bootstrap(
-                peers -> {
-                    peers.forEach(peer -> asked.add(peer.toString()));
-                    return Optional.ofNullable(running);
-                },
-                new UrlComparison(hosts));
+        return new Bootstrap(new Others(), new UrlComparison(hosts));
+    }
+
+    private final class Others implements RemoteCluster {
+        @Override
+        public Optional<Picture> ask(List<HttpUrl> peers) {
+            peers.forEach(peer -> asked.add(peer.toString()));
+            return Optional.ofNullable(running);
+        }
+
+        @Override
+        public List<Picture> askAll(List<HttpUrl> peers) {
+            return Stream.concat(ask(peers).stream(), slower.stream()).toList();
+        }
     }
 
     private static BootstrapFlags flags(String name, String list, boolean existing) {

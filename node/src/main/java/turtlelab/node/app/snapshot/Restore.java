@@ -22,6 +22,7 @@ import turtlelab.node.discovery.Bootstrap;
 import turtlelab.node.discovery.BootstrapDecision;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.discovery.Identity;
+import turtlelab.node.discovery.RemoteCluster;
 import turtlelab.node.discovery.UrlComparison;
 import turtlelab.node.replica.wire.MembershipCodec;
 import turtlelab.node.snapshot.Checksum;
@@ -84,7 +85,7 @@ final class Restore {
 
     private Identity identity() throws IOException {
         var nobody = new UrlComparison(Optional::of);
-        var bootstrap = new Bootstrap(_ -> Optional.empty(), nobody);
+        var bootstrap = new Bootstrap(RemoteCluster.NOBODY, nobody);
         return switch (bootstrap.decide(flags.bootstrap(), Optional.empty())) {
             case BootstrapDecision.Found(var identity) -> identity;
             case BootstrapDecision.Refused(var reason) -> throw new IOException(reason);

@@ -50,6 +50,12 @@ public final class PeerCalls implements RemoteCluster, LeaderCalls, PeerHashes, 
         return first.join();
     }
 
+    @Override
+    public List<Picture> askAll(List<HttpUrl> peers) {
+        var asked = peers.stream().map(this::ask).toList();
+        return asked.stream().flatMap(answer -> answer.join().stream()).toList();
+    }
+
     private static void end(CompletableFuture<Optional<Picture>> first, @Nullable Throwable bug) {
         if (bug == null) {
             first.complete(Optional.empty());

@@ -133,18 +133,10 @@ final class RestoredClusterTest {
         var added = running.add(new TestNode(directory, 86, number));
         var urls = List.of(added.peerUrl());
         eventually(() -> changed(member.node().members().add(urls, false).join()));
-        for (var other : others) { // it asks any of them who the members are
-            eventually(() -> knows(other, urls));
-        }
         added.start(list(others) + "," + added.entry(), "--initial-cluster-state=existing");
         eventually(added::healthy);
         put(member, "last");
         return added;
-    }
-
-    private static boolean knows(TestNode member, List<String> peerUrls) {
-        return member.node().members().list().list().stream()
-                .anyMatch(it -> it.peerUrls().equals(peerUrls));
     }
 
     private static boolean changed(Members.Answer answer) {
