@@ -76,10 +76,10 @@ public final class Stage {
     }
 
     private boolean isKept(StagedLab.Cast wanted) throws InterruptedException {
-        if (current.filter(lab -> lab.cast().equals(wanted)).isEmpty()) {
-            return false;
-        }
         try {
+            if (current.filter(lab -> lab.canPlay(wanted)).isEmpty()) {
+                return false;
+            }
             lab().heal();
             return true;
         } catch (LabFailure _) { // what cannot be healed makes room for a fresh one

@@ -13,7 +13,6 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.InParallel;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.fault.Pause;
-import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.lab.Bootstrap;
 import turtlelab.labctl.lab.LabFolder;
@@ -35,6 +34,7 @@ public final class StagedLab {
 
     private final Script script;
     private final LiveLab live;
+    private final Cast raisedAs;
 
     private Cast cast;
 
@@ -44,7 +44,7 @@ public final class StagedLab {
      * @param grown whether all turtles but the first were added while it ran
      */
     public record Cast(int turtles, boolean grown) {
-        /** A lab whose membership a scenario has changed: no other scenario asks for it. */
+        /** A lab whose membership a scenario may have changed. */
         static final Cast CHANGED = new Cast(0, true);
 
         static Cast founding(int turtles) {
@@ -55,6 +55,7 @@ public final class StagedLab {
     private StagedLab(Script script, LiveLab live, Cast cast) {
         this.script = script;
         this.live = live;
+        this.raisedAs = cast;
         this.cast = cast;
     }
 
@@ -73,8 +74,18 @@ public final class StagedLab {
         return live;
     }
 
-    public Cast cast() {
-        return cast;
+    /** Whether it is such a lab once it is healed. A founder that was replaced does as well. */
+    boolean canPlay(Cast wanted) {
+        return cast.equals(wanted)
+                || (cast.equals(Cast.CHANGED)
+                        && wanted.equals(raisedAs)
+                        && turtles().size() == wanted.turtles()
+                        && itsTurtlesAreTheMembers());
+    }
+
+    private boolean itsTurtlesAreTheMembers() {
+        var names = members().stream().map(Member::name).sorted().toList();
+        return names.equals(turtles().stream().map(NodeSpec::name).toList());
     }
 
     /** Says that the lab is not what it was raised as. */
@@ -97,13 +108,7 @@ public final class StagedLab {
 
     /** Strikes with a fault as `labctl fault add` takes it, to be undone by {@link #heal}. */
     public void strike(String fault) throws InterruptedException {
-        var wish = Wish.parse(fault);
-        if (wish.kind() == Kind.WIPE
-                || wish.kind() == Kind.FLIP_BYTE
-                || wish.kind() == Kind.CUT_TAIL) {
-            recast(Cast.CHANGED); // it may be healed as a new member
-        }
-        new Faults(live, Progress.silent()).add(wish, true);
+        new Faults(live, Progress.silent()).add(Wish.parse(fault), true);
     }
 
     /** Undoes every fault and waits until all turtles are healthy; those killed start together. */

@@ -95,9 +95,9 @@ public final class Joiner {
      */
     private boolean mayWake(Scout.Sighting seen, List<Listed> listed, OptionalInt size) {
         var late = seen.late() && request.own().fresh();
+        var founded = isFounded(seen, size) || seen.hasRun();
         return (late && phase(listed, size, true) == Phase.EXISTING)
-                || (seen.leaderless()
-                        && phase(listed, size, isFounded(seen, size)) == Phase.EXISTING);
+                || (seen.leaderless() && phase(listed, size, founded) == Phase.EXISTING);
     }
 
     /**

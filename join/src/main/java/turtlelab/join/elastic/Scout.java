@@ -39,15 +39,28 @@ final class Scout {
      * @param active client URLs of members that know a leader
      * @param leaderless whether somebody answers and knows none, or does not serve clients yet
      * @param late whether somebody listens and did not answer in time
+     * @param hasRun whether members have published client URLs, which takes a leader
      * @param clusters identities of all clusters that answered
      */
-    record Sighting(List<String> active, boolean leaderless, boolean late, Set<Long> clusters) {}
+    record Sighting(
+            List<String> active,
+            boolean leaderless,
+            boolean late,
+            boolean hasRun,
+            Set<Long> clusters) {}
 
-    /** Peer and client URLs without an answer where somebody listens; peer URLs with one. */
-    private record Heard(Set<String> silent, Set<String> members) {}
+    /**
+     * Peer and client URLs without an answer where somebody listens; peer URLs with one; the client
+     * URLs that those tell.
+     */
+    private record Heard(Set<String> silent, Set<String> members, Set<String> published) {}
 
     Sighting look(List<Listed> listed) throws InterruptedException {
-        var heard = new Heard(ConcurrentHashMap.newKeySet(), ConcurrentHashMap.newKeySet());
+        var heard =
+                new Heard(
+                        ConcurrentHashMap.newKeySet(),
+                        ConcurrentHashMap.newKeySet(),
+                        ConcurrentHashMap.newKeySet());
         var urls = new LinkedHashSet<String>();
         for (var found : each(listed, member -> clientUrls(member, heard))) {
             urls.addAll(found);
@@ -71,7 +84,8 @@ final class Scout {
         }
         boolean late = !heard.silent.isEmpty();
         boolean starting = clusters.isEmpty() && !late && !heard.members.isEmpty();
-        return new Sighting(active, leaderless || starting, late, clusters);
+        return new Sighting(
+                active, leaderless || starting, late, !heard.published.isEmpty(), clusters);
     }
 
     /** Where to ask as a client: as published, and only where nobody says, by the usual port. */
@@ -81,6 +95,7 @@ final class Scout {
             try {
                 var members = new PeerPort(peer, limits.probe()).ask();
                 members.forEach(member -> urls.addAll(member.clientUrls()));
+                members.forEach(member -> heard.published.addAll(member.clientUrls()));
                 heard.members.add(peer);
             } catch (Http.Silent _) {
                 journal.note("%s listens and does not answer".formatted(peer));

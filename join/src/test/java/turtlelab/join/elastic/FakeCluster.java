@@ -34,7 +34,7 @@ final class FakeCluster implements AutoCloseable {
     final Map<Long, Member> members = new TreeMap<>();
     final List<String> changes = new ArrayList<>();
     final List<Long> seenByOthers = new ArrayList<>();
-    boolean leaderless;
+    BooleanSupplier leaderless = () -> false;
 
     /** Whether its members listen and give no answer at this moment. */
     BooleanSupplier late = () -> false;
@@ -179,7 +179,9 @@ final class FakeCluster implements AutoCloseable {
                 .put("revision", "" + ++revision);
         return switch (path) {
             case "/v3/maintenance/status" ->
-                    ok(answer.put("leader", leaderless ? "0" : "1").put("raftTerm", "2"));
+                    ok(
+                            answer.put("leader", leaderless.getAsBoolean() ? "0" : "1")
+                                    .put("raftTerm", "2"));
             case "/v3/cluster/member/list" -> list(answer);
             case "/v3/cluster/member/add" -> add(body, answer);
             case "/v3/cluster/member/remove" -> remove(body, answer);

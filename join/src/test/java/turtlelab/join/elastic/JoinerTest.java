@@ -302,7 +302,7 @@ class JoinerTest {
     @Test
     void aClusterThatElectsIsWaitedForAndNotPruned() throws InterruptedException {
         founded(3);
-        cluster.leaderless = true;
+        cluster.leaderless = () -> true;
         assertThat(refused(join(4, Strategy.PRUNE), Kind.DOWN)).contains("Cluster is down");
         assertThat(cluster.changes).isEmpty();
     }

@@ -103,7 +103,7 @@ class LateMembersTest {
     void aClusterThatElectsIsNotFoundedAnewAtTheDiscoveryService() throws InterruptedException {
         founded(3);
         source.listed.removeLast();
-        cluster.leaderless = true;
+        cluster.leaderless = () -> true;
         assertThat(join(4))
                 .isInstanceOfSatisfying(
                         JoinResult.Refused.class,
@@ -125,8 +125,26 @@ class LateMembersTest {
     void foundersInDnsDoNotWaitForALeader() throws InterruptedException {
         founded(1);
         source.size = OptionalInt.empty();
-        cluster.leaderless = true;
+        cluster.leaderless = () -> true;
+        cluster.starting = () -> true;
         assertThat(join(2)).isInstanceOf(JoinResult.Found.class);
         assertThat(clock.pauses).isEmpty();
+    }
+
+    @Test
+    void aClusterInDnsThatElectsAnewIsJoined() throws InterruptedException {
+        founded(3);
+        source.size = OptionalInt.empty();
+        cluster.leaderless = () -> clock.nanos() < Duration.ofSeconds(3).toNanos();
+        assertThat(join(4)).isInstanceOf(JoinResult.Join.class);
+    }
+
+    /** The others have run without it, and may need its vote now. */
+    @Test
+    void aLateFounderInDnsStartsWhenNoLeaderComes() throws InterruptedException {
+        founded(1);
+        source.size = OptionalInt.empty();
+        cluster.leaderless = () -> true;
+        assertThat(join(2)).isInstanceOf(JoinResult.Found.class);
     }
 }

@@ -94,7 +94,7 @@ public final class TestNode implements AutoCloseable {
                 "--listen-client-urls=" + client,
                 "--advertise-client-urls=" + client,
                 "--initial-cluster=" + initialCluster,
-                "--heartbeat-interval=20",
+                "--heartbeat-interval=50",
                 "--election-timeout=400");
     }
 

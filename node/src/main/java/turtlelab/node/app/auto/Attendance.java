@@ -8,14 +8,17 @@ import turtlelab.join.cluster.KeySpace;
 
 /**
  * A host's keys in the cluster, all under one lease: its name, its offer, where clients reach it.
- * Says so again and again, so a lost lease or a lost key is back within a moment. One thread, but
- * for {@link #beat}.
+ * Says so again and again, so a lost lease is back with its keys soon after the next beat. One
+ * thread, but for {@link #beat}.
  */
 final class Attendance {
     private final HostConfig config;
     private final String mark;
     private volatile long lease;
     private boolean offered;
+
+    /** Whether the last beat failed, or found no lease. Until then, looks need not ask. */
+    private volatile boolean doubted;
 
     Attendance(HostConfig config, String mark) {
         this.config = config;
@@ -35,12 +38,12 @@ final class Attendance {
     }
 
     /**
-     * Keeps the lease alive and the keys there.
+     * Sees to it that there is a lease, and the keys.
      *
      * @param offers whether it offers to be a member now
      */
     void attend(KeySpace keys, boolean offers) throws IOException, ClusterRefused, NameTaken {
-        if (lease == 0 || !keys.keepAlive(lease)) {
+        if (lease == 0 || (doubted && !keys.keepAlive(lease))) {
             lease = keys.grant(config.lease().toSeconds());
             claim(keys);
             offered = false;
@@ -83,7 +86,12 @@ final class Attendance {
     void beat(KeySpace keys) throws IOException, ClusterRefused {
         var id = lease;
         if (id != 0) {
-            keys.keepAlive(id);
+            var lives = false;
+            try {
+                lives = keys.keepAlive(id);
+            } finally {
+                doubted = !lives;
+            }
         }
     }
 

@@ -143,6 +143,19 @@ class AutomaticClusterTest {
         }
     }
 
+    @Test
+    @Execution(CONCURRENT)
+    void aHostWhoseLeaseIsGoneOffersItselfAgain() throws Exception {
+        try (var stage = new HostStage(folder, 146)) {
+            stage.host(1, "--ideal-cluster-size=1");
+            var look = stage.look();
+            eventually("h1 offers", () -> look.offers("h1"));
+            var leases = look.keys().cluster().call("/v3/lease/leases", Map.of());
+            look.keys().revoke(leases.at("/leases/0/ID").asLong());
+            eventually("h1 offers again", () -> look.offers("h1"));
+        }
+    }
+
     /** G7, G8, G10. */
     @Test
     @Execution(CONCURRENT)

@@ -36,7 +36,7 @@ final class TestHost implements AutoCloseable {
                 "--data-dir=" + folder.resolve("h" + number),
                 "--client-urls=" + address + ":2379",
                 "--server-urls=" + address + ":2380",
-                "--heartbeat-interval=20",
+                "--heartbeat-interval=50",
                 "--election-timeout=400",
                 "--auto-lease=6s",
                 "--auto-settle=200ms",
