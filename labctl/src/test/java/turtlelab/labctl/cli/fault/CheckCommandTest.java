@@ -48,16 +48,16 @@ class CheckCommandTest {
 
     @ParameterizedTest
     @CsvSource({
-        "stale-read, keys, order",
-        "lost-write, keys, writes",
-        "ghost-write, keys, writes",
-        "double-write, keys, writes",
-        "missing-event, keys, writes",
-        "early-lease, leases, leases",
-        "shared-lock, locks, locks"
+        "stale-read, order",
+        "lost-write, writes",
+        "ghost-write, writes",
+        "double-write, writes",
+        "missing-event, writes",
+        "early-lease, leases",
+        "shared-lock, locks"
     })
-    void eachSinnerIsConvicted(String sin, String workload, String promise) {
-        var check = check("--json --clients 1 --workload %s --sin %s".formatted(workload, sin));
+    void eachSinnerIsConvicted(String sin, String promise) {
+        var check = check("--json --sin " + sin);
         assertThat(check.exitCode()).as(check.toString()).isEqualTo(7);
         assertThat(Json.read(check.out()).at("/promises/" + promise + "/standing").asText())
                 .isEqualTo("broken");
@@ -75,7 +75,7 @@ class CheckCommandTest {
     void otherKeysAreLeftAloneAndItsOwnAreRemoved() {
         ctl("put theirs/1 precious");
         assertThat(check("--prefix theirs").err()).contains("they are not ours");
-        assertThat(check("--prefix their --workload leases").exitCode()).isZero();
+        assertThat(check("--prefix their").exitCode()).isZero();
         assertThat(ctl("get their --prefix").lines()).containsExactly("theirs/1", "precious");
     }
 }
