@@ -28,6 +28,8 @@
     <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.java>
     <!-- Each process takes seconds to get going. More pay where tests wait for real nodes. -->
     <test.processes>1</test.processes>
+    <!-- Tests that wait for whole clusters come first: at a module's end nothing works beside them. -->
+    <test.order>alphabetical</test.order>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
@@ -340,10 +342,10 @@
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
-          <!-- Each process has ports of its own. The classes with whole clusters come first by their names. -->
+          <!-- Each process has ports of its own. -->
           <configuration>
             <forkCount>${test.processes}</forkCount>
-            <runOrder>alphabetical</runOrder>
+            <runOrder>${test.order}</runOrder>
             <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
             <environmentVariables>
               <TURTLE_AOT>wait</TURTLE_AOT>

@@ -14,6 +14,7 @@
 
   <properties>
     <test.processes>3</test.processes>
+    <test.order>reversealphabetical</test.order>
   </properties>
 
   <dependencies>

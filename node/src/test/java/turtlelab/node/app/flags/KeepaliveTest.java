@@ -1,4 +1,4 @@
-package turtlelab.node.pressure;
+package turtlelab.node.app.flags;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -18,7 +18,7 @@ import turtlelab.node.oracle.WholeNode;
  * gRPC keepalive by its flags. A client that speaks bare HTTP/2, so that it can ping, and be
  * silent, as no library would.
  */
-class PingsTest {
+class KeepaliveTest {
     private static final int SETTINGS = 4;
     private static final int PING = 6;
     private static final int GOAWAY = 7;
