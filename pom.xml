@@ -584,6 +584,44 @@
       </properties>
       <build>
         <plugins>
+          <!-- Maven compiles only what has changed, and would pass over what -Dfast or an editor has
+               compiled without checks. So classes that are newer than the last checked build go. -->
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>drop-unchecked</id>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <delete>
+                      <fileset dir="${project.build.directory}" includes="classes/**/*.class,test-classes/**/*.class">
+                        <depend targetdir="${project.build.directory}" granularity="0">
+                          <mergemapper to="checked"/>
+                        </depend>
+                      </fileset>
+                    </delete>
+                  </target>
+                </configuration>
+              </execution>
+              <execution>
+                <id>note-checked</id>
+                <phase>process-test-classes</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <touch file="${project.build.directory}/checked" verbose="false"/>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
@@ -694,9 +732,9 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
-            <inherited>false</inherited>
             <executions>
               <execution>
+                <inherited>false</inherited>
                 <phase>process-sources</phase>
                 <goals>
                   <goal>run</goal>
