@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.InParallel;
+import turtlelab.join.base.Thorough;
 import turtlelab.labctl.cli.open.ExitCodes;
 
 /**
@@ -97,6 +98,7 @@ class ElasticJoinTest {
     @Execution(CONCURRENT)
     @ValueSource(strings = {"replace", "prune"})
     void theOthersAlsoBringAWipedNodeBack(String strategy) throws Exception {
+        if (strategy.equals("prune")) Thorough.only("with one dead member it does as replace does");
         var net = strategy.equals("replace") ? 42 : 43;
         try (var stage = new JoinStage(folder, net, 3)) {
             foundAndRestart(stage, strategy);

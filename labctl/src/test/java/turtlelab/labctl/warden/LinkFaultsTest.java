@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.local.PidFile;
 import turtlelab.join.base.Clock;
+import turtlelab.join.base.Thorough;
 import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.fault.Kill;
@@ -62,6 +63,7 @@ class LinkFaultsTest {
 
         @BeforeAll
         void raise(@TempDir Path folder) throws Exception {
+            if (!driver.equals("local")) Thorough.only("the same on another driver");
             var lacking = Drivers.lacking(driver, System.getenv());
             assumeTrue(lacking.isEmpty(), () -> "skipped: " + lacking.orElse(""));
             lab = new ProbedLab(driver, folder);
