@@ -464,6 +464,11 @@
           <version>3.1.0</version>
         </plugin>
         <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>build-helper-maven-plugin</artifactId>
+          <version>3.6.1</version>
+        </plugin>
+        <plugin>
           <groupId>de.dentrassi.maven</groupId>
           <artifactId>rpm</artifactId>
           <version>1.11.0</version>
@@ -585,39 +590,41 @@
       <build>
         <plugins>
           <!-- Maven compiles only what has changed, and would pass over what -Dfast or an editor has
-               compiled without checks. So classes that are newer than the last checked build go. -->
+               compiled without checks. So classes that are newer than the last checked build go.
+               Not by Ant, which wants the jars of other modules before they are built. -->
           <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
                 <id>drop-unchecked</id>
                 <phase>initialize</phase>
                 <goals>
-                  <goal>run</goal>
+                  <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <target>
-                    <delete>
-                      <fileset dir="${project.build.directory}" includes="classes/**/*.class,test-classes/**/*.class">
-                        <depend targetdir="${project.build.directory}" granularity="0">
-                          <mergemapper to="checked"/>
-                        </depend>
-                      </fileset>
-                    </delete>
-                  </target>
+                  <source><![CDATA[
+                    checked = new File(project.build.directory, "checked").lastModified();
+                    drop(File file) {
+                      if (file.isDirectory()) for (File each : file.listFiles()) drop(each);
+                      else if (file.lastModified() > checked && file.name.endsWith(".class")) file.delete();
+                    }
+                    drop(new File(project.build.outputDirectory));
+                    drop(new File(project.build.testOutputDirectory));
+                  ]]></source>
                 </configuration>
               </execution>
               <execution>
                 <id>note-checked</id>
                 <phase>process-test-classes</phase>
                 <goals>
-                  <goal>run</goal>
+                  <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <target>
-                    <touch file="${project.build.directory}/checked" verbose="false"/>
-                  </target>
+                  <source>
+                    new File(project.build.directory).mkdirs();
+                    new FileOutputStream(new File(project.build.directory, "checked")).close();
+                  </source>
                 </configuration>
               </execution>
             </executions>
@@ -732,9 +739,9 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-antrun-plugin</artifactId>
+            <inherited>false</inherited>
             <executions>
               <execution>
-                <inherited>false</inherited>
                 <phase>process-sources</phase>
                 <goals>
                   <goal>run</goal>
