@@ -52,8 +52,6 @@ class ArchitectureTest implements TopDown {
                 .dependOnClassesThat()
                 .resideInAnyPackage("java.net..", "org.h2..")
                 .orShould()
-                .dependOnClassesThat(startOrAwaitThreads())
-                .orShould()
                 .dependOnClassesThat()
                 .belongToAnyOf(
                         java.time.Clock.class,
@@ -64,6 +62,26 @@ class ArchitectureTest implements TopDown {
                 .orShould()
                 .callMethod(java.time.Instant.class, "now")
                 .allowEmptyShould(true)
+                .check(CLASSES);
+    }
+
+    /** Time and chance are looked for in the sources, by {@link TextRules}. */
+    @Test
+    void theStateAndRaftsCoreKnowNoLibraryNoFileAndNoThread() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(NODE + "state..", NODE + "consensus.raft..")
+                .should()
+                .dependOnClassesThat()
+                .resideOutsideOfPackages("turtlelab..", "java..", "org.jspecify..")
+                .orShould()
+                .dependOnClassesThat()
+                .resideInAnyPackage("java.net..", "java.nio.file..", "java.nio.channels..")
+                .orShould()
+                .dependOnClassesThat(startOrAwaitThreads())
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(Thread.class, java.io.File.class)
                 .check(CLASSES);
     }
 
