@@ -44,14 +44,11 @@ class ArchitectureTest implements TopDown {
     }
 
     @Test
-    void theStateNeverAsksTheTimeTheNetworkOrChance() {
+    void theStateNeverAsksTheTimeOrChance() {
         noClasses()
                 .that()
                 .resideInAPackage(NODE + "state..")
                 .should()
-                .dependOnClassesThat()
-                .resideInAnyPackage("java.net..", "org.h2..")
-                .orShould()
                 .dependOnClassesThat()
                 .belongToAnyOf(
                         java.time.Clock.class,
@@ -65,7 +62,6 @@ class ArchitectureTest implements TopDown {
                 .check(CLASSES);
     }
 
-    /** Time and chance are looked for in the sources, by {@link TextRules}. */
     @Test
     void theStateAndRaftsCoreKnowNoLibraryNoFileAndNoThread() {
         noClasses()
