@@ -11,13 +11,14 @@
   <name>Turtle Lab</name>
   <description>Every version and every plugin once; modules only add dependencies.</description>
 
+  <!-- Tests of drivers and ctl mostly wait, so they come when those of the node fill the machine. -->
   <modules>
     <module>join</module>
     <module>node</module>
-    <module>ctl</module>
-    <module>drivers</module>
     <module>judge</module>
     <module>classroom</module>
+    <module>drivers</module>
+    <module>ctl</module>
     <module>labctl</module>
     <module>features</module>
   </modules>
@@ -349,6 +350,7 @@
             <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
             <environmentVariables>
               <TURTLE_AOT>wait</TURTLE_AOT>
+              <TURTLE_BUILD>never</TURTLE_BUILD>
             </environmentVariables>
             <!-- One test after the other, but for methods that say otherwise: they wait more than they work. -->
             <properties>
@@ -378,6 +380,13 @@
               </manifest>
             </archive>
           </configuration>
+          <!-- Packed before the tests, which start the programs by their launchers. -->
+          <executions>
+            <execution>
+              <id>default-jar</id>
+              <phase>process-classes</phase>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -403,7 +412,7 @@
           <executions>
             <execution>
               <id>lib</id>
-              <phase>package</phase>
+              <phase>process-test-resources</phase>
               <goals>
                 <goal>copy-dependencies</goal>
               </goals>
@@ -415,7 +424,7 @@
             </execution>
             <execution>
               <id>libraries</id>
-              <phase>prepare-package</phase>
+              <phase>process-classes</phase>
               <goals>
                 <goal>build-classpath</goal>
               </goals>
@@ -440,7 +449,7 @@
           <executions>
             <execution>
               <id>lib</id>
-              <phase>prepare-package</phase>
+              <phase>process-classes</phase>
               <goals>
                 <goal>clean</goal>
               </goals>
@@ -772,7 +781,7 @@
             <executions>
               <execution>
                 <id>libraries</id>
-                <phase>package</phase>
+                <phase>process-test-resources</phase>
                 <goals>
                   <goal>exec</goal>
                 </goals>

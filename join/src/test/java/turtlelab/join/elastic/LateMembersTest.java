@@ -6,17 +6,22 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.join.base.HandClock;
 
 /** Members that are there, but cannot answer a newcomer yet: nobody may take them for dead. */
+@Execution(ExecutionMode.CONCURRENT)
 class LateMembersTest {
-    private static final int NET = 9;
+    private static final AtomicInteger NETS = new AtomicInteger(100);
 
+    private final int net = NETS.getAndIncrement();
     private final FakeSource source = new FakeSource();
     private final HandClock clock = new HandClock();
-    private FakeCluster cluster = new FakeCluster(NET, 0);
+    private FakeCluster cluster = new FakeCluster(net, 0);
     private Duration probe = Duration.ofSeconds(2);
 
     @AfterEach
@@ -25,7 +30,7 @@ class LateMembersTest {
     }
 
     private void founded(int size) {
-        cluster = new FakeCluster(NET, size);
+        cluster = new FakeCluster(net, size);
         for (int i = 1; i <= size; i++) {
             source.with(cluster.peer(i));
         }

@@ -31,7 +31,7 @@ public record Layers(String module, JavaClasses classes, List<List<String>> topD
     }
 
     private static boolean isMain(Location location) {
-        return location.contains("/target/classes/") || location.contains("/target-fast/main/");
+        return location.contains("/target/classes/");
     }
 
     /** Nobody but these packages may use the libraries. */

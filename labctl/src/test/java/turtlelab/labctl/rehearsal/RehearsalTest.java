@@ -2,9 +2,14 @@ package turtlelab.labctl.rehearsal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.LocalShell;
 
 /** A rehearsal that fails only makes starts slow, so nothing else would notice. */
 class RehearsalTest {
@@ -15,5 +20,22 @@ class RehearsalTest {
 
         assertThat(folder.resolve("lab.yaml")).exists();
         assertThat(folder.resolve(".lab/certs")).isNotEmptyDirectory();
+    }
+
+    /** The scenarios find it there, and need not wait for it. */
+    @Test
+    void theLauncherLeavesACacheForTheJarOfThisBuild() throws Exception {
+        var cache = Path.of("target/labctl.aot");
+        Files.deleteIfExists(Path.of(cache + ".failed"));
+        var start =
+                Command.of(Path.of("bin/labctl").toAbsolutePath().toString(), "--version")
+                        .with(Map.of("TURTLE_AOT", "wait"));
+
+        var said = new LocalShell(Duration.ofMinutes(6)).run(start);
+
+        assertThat(said.out()).startsWith("labctl ");
+        assertThat(cache).as(said.err()).isNotEmptyFile();
+        assertThat(Files.getLastModifiedTime(cache))
+                .isGreaterThan(Files.getLastModifiedTime(Path.of("target/labctl.jar")));
     }
 }

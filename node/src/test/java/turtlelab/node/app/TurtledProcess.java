@@ -1,17 +1,27 @@
 package turtlelab.node.app;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import turtlelab.node.app.practice.RehearsedProgram;
+import turtlelab.node.house.Repository;
 
 /** A {@code turtled} in a process of its own, to be killed as real ones are. */
 public final class TurtledProcess implements AutoCloseable {
     private static final long SIGINT_BIT = 1 << 1;
+    private static final int REHEARSAL_SECONDS = 360;
+    private static final String LAUNCHER =
+            Repository.ofThisTest().root().resolve("node/bin/turtled").toString();
+    private static final Map<String, String> USUAL =
+            Map.of("TURTLE_AOT", "wait", "TURTLED_HEAP", "96m", "TURTLED_BRIEF", "yes");
+
+    private static boolean isRehearsed;
 
     private final Process process;
     private final Path log;
@@ -21,20 +31,30 @@ public final class TurtledProcess implements AutoCloseable {
         this.log = log;
     }
 
+    /** By its launcher, as users do; small and brief, unless the environment says otherwise. */
     public static TurtledProcess start(
             Path log, Map<String, String> environment, List<String> flags) throws IOException {
-        return start(log, environment, flags, List.of("-Xmx96m", "-XX:TieredStopAtLevel=1"));
+        rehearseOnce();
+        var command = new ArrayList<>(List.of(LAUNCHER));
+        command.addAll(flags);
+        var all = new HashMap<>(USUAL);
+        all.putAll(environment);
+        return launch(log, all, command);
     }
 
-    /** With a heap and whatever else the JVM is to know. */
-    public static TurtledProcess start(
-            Path log, Map<String, String> environment, List<String> flags, List<String> jvm)
-            throws IOException {
-        var command = new ArrayList<>(RehearsedProgram.command());
-        command.addAll(jvm);
-        command.add(Main.class.getName());
-        command.addAll(flags);
-        return launch(log, environment, command);
+    /** The first start after a build fills the AOT cache, which takes longer than tests wait. */
+    private static synchronized void rehearseOnce() throws IOException {
+        if (isRehearsed) return;
+        var log = Files.createTempFile("turtled-rehearsal", ".log");
+        try (var first = launch(log, USUAL, List.of(LAUNCHER, "--version"))) {
+            assertThat(first.exitWithin(REHEARSAL_SECONDS)).as(first::output).isZero();
+            isRehearsed = true;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted while turtled was rehearsed", e);
+        } finally {
+            Files.delete(log);
+        }
     }
 
     /** By whatever command becomes one. */

@@ -16,7 +16,7 @@ import java.util.Set;
 public record Repository(Path root) {
 
     private static final Set<String> NOT_OURS =
-            Set.of(".git", ".lab", ".vagrant", ".idea", "target", "target-fast");
+            Set.of(".git", ".lab", ".vagrant", ".idea", "target");
 
     /** Looks upwards from the current folder; Maven runs tests in the module's. */
     public static Repository ofThisTest() {

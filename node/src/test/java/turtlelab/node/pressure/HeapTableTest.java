@@ -97,9 +97,8 @@ final class HeapTableTest {
         var process =
                 TurtledProcess.start(
                         directory.resolve("log"),
-                        Map.of(),
-                        node.flags(node.entry()),
-                        List.of("-Xmx" + cell.heap + "m", "-XX:+ExitOnOutOfMemoryError"));
+                        Map.of("TURTLED_HEAP", cell.heap + "m", "TURTLED_BRIEF", ""),
+                        node.flags(node.entry()));
         eventually(() -> !process.isAlive() || node.answer("/health").contains("health"));
         assertThat(process.isAlive()).as(process::output).isTrue();
         return process;

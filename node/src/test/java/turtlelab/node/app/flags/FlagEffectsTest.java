@@ -93,8 +93,8 @@ final class FlagEffectsTest {
 
     private String loaded(TestNode node, String name, List<String> flags) throws Exception {
         var classes = folder.resolve(name + ".classes");
-        var jvm = List.of("-Xmx96m", "-XX:TieredStopAtLevel=1", "-Xlog:class+load:file=" + classes);
-        try (var _ = TurtledProcess.start(folder.resolve("log"), Map.of(), flags, jvm)) {
+        var jvm = Map.of("_JAVA_OPTIONS", "-Xlog:class+load:file=" + classes);
+        try (var _ = TurtledProcess.start(folder.resolve("log"), jvm, flags)) {
             eventually(node::healthy);
         }
         return Files.readString(classes).replaceAll(" source: .*", "");
