@@ -50,7 +50,7 @@ public record Ran(int exitCode, String out, String err) {
         try {
             if (!thread.join(limit)) {
                 thread.interrupt();
-                thread.join();
+                if (!thread.join(limit)) throw new AssertionError("Ctrl-C does not end etcdctl");
             }
         } catch (InterruptedException _) {
             thread.interrupt();

@@ -1,9 +1,11 @@
 package turtlelab.node.app.host;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static turtlelab.node.base.Eventually.eventually;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -116,10 +118,12 @@ final class HostStage implements AutoCloseable {
 
     private void endAll(Ending ending) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
-            threads.invokeAll(
+            var endings =
                     hosts.values().stream()
                             .map(host -> (Callable<Void>) () -> end(host, ending))
-                            .toList());
+                            .toList();
+            assertThat(threads.invokeAll(endings))
+                    .allSatisfy(it -> assertThat(it).succeedsWithin(Duration.ZERO));
         }
         hosts.clear();
     }

@@ -1,6 +1,7 @@
 package turtlelab.node.app.host;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -15,6 +16,9 @@ import turtlelab.node.base.Time;
 
 /** A host of an automatic cluster in this JVM, on an address of its own and with short waits. */
 final class TestHost implements AutoCloseable {
+    private static final int INTERRUPTS = 6;
+    private static final Duration ENDING = Duration.ofSeconds(10);
+
     private final Host host;
     private final Thread thread;
     private final CompletableFuture<Optional<Exception>> end = new CompletableFuture<>();
@@ -66,10 +70,16 @@ final class TestHost implements AutoCloseable {
         return end;
     }
 
-    /** Ends it without a word to the cluster. */
+    /**
+     * Ends it without a word to the cluster. An interrupt that comes while its server starts or
+     * stops may get lost in a library, so it is repeated.
+     */
     void abandon() throws InterruptedException {
-        thread.interrupt();
-        thread.join();
+        for (int i = 0; i < INTERRUPTS; i++) {
+            thread.interrupt();
+            if (thread.join(ENDING)) return;
+        }
+        throw new AssertionError(thread.getName() + " does not end");
     }
 
     @Override
