@@ -1,7 +1,5 @@
 package turtlelab.node.app;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,14 +8,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import turtlelab.node.house.Repository;
 
 /** A {@code turtled} in a process of its own, to be killed as real ones are. */
 public final class TurtledProcess implements AutoCloseable {
     private static final long SIGINT_BIT = 1 << 1;
     private static final int REHEARSAL_SECONDS = 360;
-    private static final String LAUNCHER =
-            Repository.ofThisTest().root().resolve("node/bin/turtled").toString();
+    private static final String LAUNCHER = Path.of("bin/turtled").toAbsolutePath().toString();
     private static final Map<String, String> USUAL =
             Map.of("TURTLE_AOT", "wait", "TURTLED_HEAP", "96m", "TURTLED_BRIEF", "yes");
 
@@ -47,7 +43,7 @@ public final class TurtledProcess implements AutoCloseable {
         if (isRehearsed) return;
         var log = Files.createTempFile("turtled-rehearsal", ".log");
         try (var first = launch(log, USUAL, List.of(LAUNCHER, "--version"))) {
-            assertThat(first.exitWithin(REHEARSAL_SECONDS)).as(first::output).isZero();
+            if (first.exitWithin(REHEARSAL_SECONDS) != 0) throw new IOException(first.output());
             isRehearsed = true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
