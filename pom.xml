@@ -26,7 +26,7 @@
   <properties>
     <!-- Tests live for minutes on few processors: what the optimizing compiler and a parallel
          collector would take is a quarter of all their time. -Dtest.java= for long simulations. -->
-    <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1</test.java>
+    <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m</test.java>
     <!-- Each process takes seconds to get going. More pay where tests wait for real nodes. -->
     <test.processes>1</test.processes>
     <!-- Tests that wait for whole clusters come first: at a module's end nothing works beside them. -->
@@ -586,7 +586,8 @@
           -Xep:ASTHelpersSuggestions:OFF -Xep:BugPatternNaming:OFF -Xep:InjectOnBugCheckers:OFF
           -Xep:MemoizeConstantVisitorStateLookups:OFF -Xep:MisformattedTestData:OFF -Xep:MissingRefasterAnnotation:OFF
           -Xep:MissingTestCall:OFF -Xep:UnnecessaryMethodInvocationMatcher:OFF
-          <!-- Error Prone's annotations for inlining and constants -->
+          <!-- Error Prone's annotations for threads, restricted calls, inlining and constants -->
+          -Xep:GuardedBy:OFF -Xep:Immutable:OFF -Xep:RestrictedApi:OFF
           -Xep:CompatibleWithAnnotationMisuse:OFF -Xep:CompileTimeConstant:OFF -Xep:ForOverride:OFF
           -Xep:IncompatibleArgumentType:OFF -Xep:IncompatibleModifiers:OFF -Xep:InlineMeInliner:OFF
           -Xep:InlineMeSuggester:OFF -Xep:InlineMeValidator:OFF -Xep:NonFinalCompileTimeConstant:OFF

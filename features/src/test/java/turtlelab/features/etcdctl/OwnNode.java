@@ -28,6 +28,7 @@ record OwnNode(EtcdProcess process, String url) implements AutoCloseable {
                 List.of(
                         Built.program("node/bin/turtled").toString(),
                         "--name=one",
+                        "--bcrypt-cost=4",
                         "--data-dir=" + folder.resolve("data"),
                         "--listen-client-urls=" + url,
                         "--advertise-client-urls=" + url,

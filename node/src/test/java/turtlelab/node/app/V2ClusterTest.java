@@ -97,7 +97,7 @@ final class V2ClusterTest {
                         .toList();
         var cluster = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : nodes) {
-            node.start(cluster, "--snapshot-count=20");
+            node.start(cluster, "--snapshot-count=20", "--bcrypt-cost=4");
         }
         eventually(() -> nodes.stream().allMatch(TestNode::healthy));
         var first = nodes.getFirst();
@@ -109,7 +109,7 @@ final class V2ClusterTest {
             first.v3("/kv/put", "{\"key\":\"YQ==\"}");
         }
 
-        late.start(cluster, "--snapshot-count=20");
+        late.start(cluster, "--snapshot-count=20", "--bcrypt-cost=4");
         eventually(() -> late.node().replica().state().v2Auth().enabled());
         eventually(late::healthy);
 

@@ -84,6 +84,7 @@ final class V2DifferentialTest {
         var flags =
                 new String[] {
                     "--name=default",
+                    "--bcrypt-cost=4",
                     "--initial-advertise-peer-urls=http://localhost:2380",
                     "--advertise-client-urls=http://localhost:2379"
                 };

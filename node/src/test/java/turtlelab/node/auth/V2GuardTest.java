@@ -15,7 +15,7 @@ import turtlelab.node.state.v2.auth.V2Role;
 import turtlelab.node.state.v2.auth.V2User;
 
 class V2GuardTest {
-    private static final Passwords PASSWORDS = new Passwords(new SecureRandom());
+    private static final Passwords PASSWORDS = new Passwords(new SecureRandom(), 4);
     private static final Caller ROOT = new Caller.Named("root", "root's");
     private static final Caller ANN = new Caller.Named("ann", "ann's");
     private static final Map<String, V2User> USERS =

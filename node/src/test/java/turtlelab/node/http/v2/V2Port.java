@@ -44,7 +44,7 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                         members,
                         new V2Api.Surroundings(
                                 Time.SYSTEM,
-                                new Passwords(new SecureRandom()),
+                                new Passwords(new SecureRandom(), 4),
                                 new AppendTraffic(Time.SYSTEM, Duration.ofMillis(100))));
         port =
                 ClientPort.open(
