@@ -21,7 +21,8 @@
     <lab.engine>turtled</lab.engine>
     <lab.driver>local</lab.driver>
     <lab.patience>1</lab.patience>
-    <lab.processes>3</lab.processes>
+    <!-- On two cores a third one makes all clusters wait longer, and waiting clusters work too. -->
+    <lab.processes>2</lab.processes>
     <lab.stages>3</lab.stages>
     <lab.tls>false</lab.tls>
     <skipITs>false</skipITs>
@@ -202,7 +203,6 @@
       </activation>
       <properties>
         <oracle.skip>${skipITs}</oracle.skip>
-        <lab.processes>2</lab.processes>
         <left.out>None</left.out>
       </properties>
     </profile>
@@ -215,7 +215,6 @@
         </property>
       </activation>
       <properties>
-        <lab.processes>2</lab.processes>
         <left.out>None</left.out>
       </properties>
     </profile>

@@ -13,7 +13,7 @@
   <name>Turtle Lab: labctl, the lab's hand</name>
 
   <properties>
-    <test.processes>3</test.processes>
+    <test.processes>2</test.processes>
     <test.order>reversealphabetical</test.order>
   </properties>
 
