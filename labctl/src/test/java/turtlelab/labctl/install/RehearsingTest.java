@@ -87,6 +87,15 @@ class RehearsingTest {
         assertThat(launch("wait").out()).contains(USES_CACHE);
     }
 
+    @Test
+    void labctlLeavesTheNodeAloneWhenNothingIsToBeBuilt() throws IOException {
+        write("labctl/target/labctl.jar", "");
+        write("node/bin/turtled", "#!/bin/sh\ntouch '" + root + "/built'\n");
+
+        assertThat(launch("labctl", "labctl", "wait").out()).contains(USES_CACHE);
+        assertThat(root.resolve("built")).doesNotExist();
+    }
+
     private void rehearsalDoes(String afterWriting) throws IOException {
         write(
                 "jdk/bin/java",
@@ -101,9 +110,13 @@ class RehearsingTest {
     }
 
     private Output launch(String aot) {
+        return launch("node", "turtled", aot);
+    }
+
+    private Output launch(String module, String jar, String aot) {
         var launch = root.resolve("labctl/bin/launch").toString();
         return run(
-                Command.of(launch, "node", "turtled", "Main", "--")
+                Command.of(launch, module, jar, "Main", "--")
                         .with(
                                 Map.of(
                                         "PATH",
