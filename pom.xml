@@ -465,6 +465,25 @@
                 </filesets>
               </configuration>
             </execution>
+            <!-- A rehearsal that has failed beside the tests is tried again before the scenarios. -->
+            <execution>
+              <id>rehearsal</id>
+              <phase>package</phase>
+              <goals>
+                <goal>clean</goal>
+              </goals>
+              <configuration>
+                <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                <filesets>
+                  <fileset>
+                    <directory>${project.build.directory}</directory>
+                    <includes>
+                      <include>*.aot.failed</include>
+                    </includes>
+                  </fileset>
+                </filesets>
+              </configuration>
+            </execution>
           </executions>
         </plugin>
         <plugin>
