@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,12 +16,10 @@ class LoopSimulationTest {
 
     @Test
     void noQuorumIsLostAndAllComesRightInAThousandRuns() {
-        var killed =
-                LongStream.range(0, RUNS)
-                        .parallel()
-                        .boxed()
-                        .flatMap(seed -> Run.of(seed, Bug.NONE).killed().stream())
-                        .collect(Collectors.toCollection(TreeSet::new));
+        var killed = new TreeSet<String>();
+        for (long seed = 0; seed < RUNS; seed++) {
+            killed.addAll(Run.of(seed, Bug.NONE).killed());
+        }
         assertThat(killed)
                 .as("who was killed, and when")
                 .contains(
