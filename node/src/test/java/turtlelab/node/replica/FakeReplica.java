@@ -1,5 +1,6 @@
 package turtlelab.node.replica;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -45,6 +46,7 @@ public final class FakeReplica implements Replica {
     private final State state = State.open(storage);
     private final Bells published = new Bells();
     private final List<V2Listener> listeners = new CopyOnWriteArrayList<>();
+    private final Map<MemberId, Status.PeerProgress> progress = new HashMap<>();
     private Membership membership = Membership.EMPTY;
     private long index;
     private long term = 2;
@@ -98,6 +100,11 @@ public final class FakeReplica implements Replica {
     /** From now on this member calls itself a learner; what it is asked it still does. */
     public synchronized void becomeLearner() {
         learner = true;
+    }
+
+    /** Says whether a follower answers heartbeats from now on. */
+    public synchronized void hear(MemberId follower, boolean answers) {
+        progress.put(follower, new Status.PeerProgress(index, answers, false));
     }
 
     /** So many membership changes find another one under way. */
@@ -281,7 +288,7 @@ public final class FakeReplica implements Replica {
                 index,
                 index,
                 membership,
-                Map.of());
+                Map.copyOf(progress));
     }
 
     @Override

@@ -1,6 +1,9 @@
 package turtlelab.node.maintenance.compare;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import turtlelab.node.base.MemberId;
 import turtlelab.node.state.sum.Stretch;
 import turtlelab.node.state.sum.Sums;
 
@@ -15,6 +18,7 @@ final class Coverage {
 
     private static final long NEW_REVISIONS = 50_000;
 
+    private final Set<MemberId> missed = new HashSet<>();
     private long next;
 
     /** What to compare now, while the key space is at a revision. */
@@ -25,12 +29,21 @@ final class Coverage {
                 : List.of(rest, Stretch.since(revision - NEW_REVISIONS, ENOUGH));
     }
 
-    /** This was compared. */
-    void compared(Sums own) {
+    /** Notes that these sums were compared with all members but the silent ones. */
+    void compared(Sums own, Set<MemberId> silent) {
+        if (isWhole()) {
+            missed.clear(); // A new pass has begun.
+        }
+        missed.addAll(silent);
         next = own.versions().getFirst().next();
     }
 
-    /** Whether the end was reached, so that nothing is left to do while nothing is written. */
+    /** Whether the member missed a part of the latest pass through the key space. */
+    boolean hasMissed(MemberId member) {
+        return missed.contains(member);
+    }
+
+    /** Whether the latest pass has reached the end of the key space. */
     boolean isWhole() {
         return next == 0;
     }

@@ -11,8 +11,9 @@ import turtlelab.node.state.sum.Stretch;
 
 /**
  * Compares the members' data: a restarted member itself before it serves clients, and then, as long
- * as something is written, the leader all of them. Who differs is looked at twice, and then has the
- * alarm CORRUPT. Has a thread of its own, named {@code corruption-check}.
+ * as something is written, the leader all of them. A member that misses a comparison gets another
+ * when it is back. Who differs is looked at twice, and then has the alarm CORRUPT. Has a thread of
+ * its own, named {@code corruption-check}.
  */
 public final class DataWatch {
     private static final Duration LOOK = Duration.ofSeconds(1);
@@ -84,29 +85,43 @@ public final class DataWatch {
 
     private boolean isNews() {
         return replica.state().members().list().size() > 1
-                && (replica.state().appliedIndex() != comparedIndex || !coverage.isWhole());
+                && (replica.state().appliedIndex() != comparedIndex
+                        || !coverage.isWhole()
+                        || isAbsenteeBack());
+    }
+
+    /** Each comparison adds a log entry, so none is held for a member that is still away. */
+    private boolean isAbsenteeBack() {
+        return replica.status().progress().entrySet().stream()
+                .anyMatch(it -> it.getValue().recentlyActive() && coverage.hasMissed(it.getKey()));
     }
 
     private void compare(Duration patience) {
         var stretches = coverage.stretches(replica.state().kv().revision());
         var first = hold(stretches, patience);
         var round =
-                first.isEmpty() || first.get().wrong().stream().allMatch(alarms::isRaised)
+                first.isEmpty() || hasItsAlarms(first.get())
                         ? first
                         : hold(stretches, patience).map(second -> second.agreeing(first.get()));
         own.settle(round);
         round.ifPresent(it -> alarms.raise(it.wrong()));
-        var isSettled = round.isPresent() && round.get().wrong().equals(first.get().wrong());
-        dueAt = time.deadline(isSettled ? pause : LOOK);
+        var settled =
+                round.filter(it -> it.wrong().equals(first.orElseThrow().wrong()))
+                        .filter(this::hasItsAlarms);
+        settled.ifPresent(this::noteCompared);
+        dueAt = time.deadline(settled.isPresent() ? pause : LOOK);
     }
 
     private Optional<Round> hold(List<Stretch> stretches, Duration patience) {
-        var round = Round.hold(replica, peers, stretches, patience);
-        round.ifPresent(
-                it -> {
-                    comparedIndex = it.index();
-                    coverage.compared(it.own());
-                });
-        return round;
+        return Round.hold(replica, peers, stretches, patience);
+    }
+
+    private boolean hasItsAlarms(Round round) {
+        return round.wrong().stream().allMatch(alarms::isRaised);
+    }
+
+    private void noteCompared(Round round) {
+        comparedIndex = round.index();
+        coverage.compared(round.own(), round.silent());
     }
 }

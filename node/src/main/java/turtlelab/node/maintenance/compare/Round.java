@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.replica.Outcome;
@@ -25,8 +26,9 @@ import turtlelab.node.state.sum.Sums;
  * @param index of that entry
  * @param own sums of this member
  * @param answers of others
+ * @param silent members that were asked and did not answer
  */
-record Round(long index, Set<MemberId> wrong, Sums own, int answers) {
+record Round(long index, Set<MemberId> wrong, Sums own, int answers, Set<MemberId> silent) {
     /** Compares; empty when there is no leader in time, or this member has no sums of its own. */
     static Optional<Round> hold(
             Replica replica, PeerSums peers, List<Stretch> stretches, Duration patience) {
@@ -49,16 +51,20 @@ record Round(long index, Set<MemberId> wrong, Sums own, int answers) {
     Round agreeing(Round other) {
         var both = new TreeSet<>(wrong);
         both.retainAll(other.wrong);
-        return new Round(index, both, own, answers);
+        return new Round(index, both, own, answers, silent);
     }
 
     private static Round judged(Replica replica, long index, Sums own, Map<MemberId, Sums> told) {
-        var voters =
-                replica.state().members().list().stream()
-                        .filter(member -> !member.learner())
-                        .map(MemberInfo::id)
-                        .collect(Collectors.toSet());
-        return new Round(index, new Verdict(voters, told).wrong(), own, told.size() - 1);
+        var voters = members(replica, member -> !member.learner());
+        var silent = members(replica, member -> member.started() && !told.containsKey(member.id()));
+        return new Round(index, new Verdict(voters, told).wrong(), own, told.size() - 1, silent);
+    }
+
+    private static Set<MemberId> members(Replica replica, Predicate<MemberInfo> which) {
+        return replica.state().members().list().stream()
+                .filter(which)
+                .map(MemberInfo::id)
+                .collect(Collectors.toSet());
     }
 
     private static Optional<Long> cut(Replica replica, Duration patience) {

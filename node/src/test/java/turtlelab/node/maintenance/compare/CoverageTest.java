@@ -3,15 +3,17 @@ package turtlelab.node.maintenance.compare;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
+import turtlelab.node.base.MemberId;
 import turtlelab.node.state.sum.Stretch;
 import turtlelab.node.state.sum.Sums;
 
 class CoverageTest {
     private final Coverage coverage = new Coverage();
 
-    private void read(long next) {
-        coverage.compared(new Sums(0, List.of(new Stretch.Sum(0, next, -1))));
+    private void read(long next, MemberId... silent) {
+        coverage.compared(new Sums(0, List.of(new Stretch.Sum(0, next, -1))), Set.of(silent));
     }
 
     @Test
@@ -21,6 +23,17 @@ class CoverageTest {
         read(0);
         assertThat(coverage.isWhole()).isTrue();
         assertThat(coverage.stretches(1001)).containsExactly(whole);
+    }
+
+    @Test
+    void aMemberThatMissedOnePartNeedsAnotherPass() {
+        var member = new MemberId(2);
+        read(77, member);
+        read(0);
+        assertThat(coverage.hasMissed(member)).isTrue();
+        read(77);
+        read(0);
+        assertThat(coverage.hasMissed(member)).isFalse();
     }
 
     @Test

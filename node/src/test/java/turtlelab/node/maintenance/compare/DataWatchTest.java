@@ -122,6 +122,69 @@ class DataWatchTest {
     }
 
     @Test
+    void aDifferenceThatCouldNotBeConfirmedIsLookedAtAgainSoon() {
+        others.put(
+                TWO,
+                sound -> {
+                    others.remove(TWO);
+                    return damaged(sound);
+                });
+        lookAfterThePause();
+        assertThat(replica.state().alarms()).isEmpty();
+
+        others.put(TWO, DataWatchTest::damaged);
+        time.pass(Duration.ofSeconds(2));
+        watch.look();
+        assertThat(replica.state().alarms()).containsExactly(corrupt(TWO));
+    }
+
+    @Test
+    void aMemberThatMissedAComparisonIsComparedWhenItIsBackThoughNothingIsWritten() {
+        others.remove(TWO);
+        lookAfterThePause();
+
+        others.put(TWO, DataWatchTest::damaged);
+        replica.hear(TWO, true);
+        lookAfterThePause();
+        assertThat(replica.state().alarms()).containsExactly(corrupt(TWO));
+    }
+
+    @Test
+    void aMissedComparisonIsRepeatedOnceAndNotWhileTheMemberIsAway() {
+        others.remove(TWO);
+        replica.hear(ONE, true);
+        replica.hear(TWO, false);
+        lookAfterThePause();
+        lookAfterThePause();
+        assertThat(questions).isEqualTo(2);
+
+        others.put(TWO, UnaryOperator.identity());
+        replica.hear(TWO, true);
+        lookAfterThePause();
+        lookAfterThePause();
+        assertThat(questions).isEqualTo(4);
+    }
+
+    @Test
+    void anAlarmThatTheClusterDidNotTakeIsRaisedAgainSoon() {
+        others.put(
+                TWO,
+                sound -> {
+                    if (questions == 4) { // The last answer of the second round.
+                        replica.refuse(Refusal.NO_LEADER);
+                    }
+                    return damaged(sound);
+                });
+        lookAfterThePause();
+        assertThat(replica.state().alarms()).isEmpty();
+
+        replica.findLeader();
+        time.pass(Duration.ofSeconds(2));
+        watch.look();
+        assertThat(replica.state().alarms()).containsExactly(corrupt(TWO));
+    }
+
+    @Test
     void withoutAMajorityTheAlarmNamesNobodyAndOnceItIsKnownWhoOnlyHim() {
         others.put(ONE, DataWatchTest::damaged);
         others.remove(TWO);
