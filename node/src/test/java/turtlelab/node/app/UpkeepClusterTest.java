@@ -98,6 +98,8 @@ final class UpkeepClusterTest {
         var again = CommandCodec.encode(new ProposalId(third.self(), 1), putting("k"));
         var position = new Entry(status.appliedIndex(), status.term(), EntryKind.COMMAND, again);
         ((StateMachine) third).apply(position);
+        // The first write may have been compared already, and an idle cluster compares no more.
+        eventually(() -> third.execute(putting("next")).join() instanceof Outcome.Applied);
         eventually(
                 () ->
                         nodes.getFirst().node().replica().state().alarms().stream()
