@@ -28,7 +28,7 @@ final class Watch {
     /** Whether it was told nothing since the last notice of progress. */
     boolean quiet = true;
 
-    /** Where it stands in an index. */
+    /** Its group in the index of watches, or null while it is not indexed. */
     @Nullable Group group;
 
     @Nullable Watch before;
