@@ -5,7 +5,6 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchRule;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,15 +22,9 @@ public record Layers(String module, JavaClasses classes, List<List<String>> topD
     @SafeVarargs
     @SuppressWarnings("varargs") // the array is only read
     public static Layers of(String module, List<String>... topDown) {
-        var classes =
-                new ClassFileImporter()
-                        .withImportOption(Layers::isMain)
-                        .importPackages(module.substring(0, module.length() - 1));
+        // By folder: a search by package would list every class of Java and the libraries.
+        var classes = new ClassFileImporter().importPath("target/classes");
         return new Layers(module, classes, List.of(topDown));
-    }
-
-    private static boolean isMain(Location location) {
-        return location.contains("/target/classes/");
     }
 
     /** Nobody but these packages may use the libraries. */
