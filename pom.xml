@@ -27,6 +27,9 @@
     <!-- Tests live for minutes on few processors: what the optimizing compiler and a parallel
          collector would take is a quarter of all their time. -Dtest.java= for long simulations. -->
     <test.java>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:MetaspaceSize=128m</test.java>
+    <!-- A test that hangs is interrupted and fails, after all threads have been printed. -->
+    <test.limit>15m</test.limit>
+    <test.deadline>-Djunit.jupiter.execution.timeout.default=${test.limit} -Djunit.jupiter.execution.timeout.threaddump.enabled=true</test.deadline>
     <!-- Each process takes seconds to get going. More pay where tests wait for real nodes. -->
     <test.processes>1</test.processes>
     <!-- Tests that wait for whole clusters come first: at a module's end nothing works beside them. -->
@@ -347,7 +350,7 @@
           <configuration>
             <forkCount>${test.processes}</forkCount>
             <runOrder>${test.order}</runOrder>
-            <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
+            <argLine>${test.java} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
             <environmentVariables>
               <TURTLE_AOT>wait</TURTLE_AOT>
               <TURTLE_BUILD>never</TURTLE_BUILD>
@@ -822,6 +825,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- A test that is run by name may be given seeds for a whole night. -->
+    <profile>
+      <id>by-name</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.limit>7d</test.limit>
+      </properties>
     </profile>
     <!-- Packages take half a minute that nobody needs in every build. -->
     <profile>

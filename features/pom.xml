@@ -128,7 +128,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <argLine>${test.java}</argLine>
+          <argLine>${test.java} ${test.deadline}</argLine>
         </configuration>
       </plugin>
       <!-- Scenarios raise real clusters, so they run after packaging, several classes at a time. With
@@ -141,7 +141,7 @@
           <forkCount>${lab.processes}</forkCount>
           <reuseForks>${oracle.skip}</reuseForks>
           <runOrder>alphabetical</runOrder>
-          <argLine>${test.java} -Dtest.process=${surefire.forkNumber}</argLine>
+          <argLine>${test.java} ${test.deadline} -Dtest.process=${surefire.forkNumber}</argLine>
           <excludes>
             <exclude>**/*$*</exclude>
             <exclude>**/ManualIT.java</exclude>

@@ -46,6 +46,9 @@ public final class Eventually {
                 last = e;
             }
             LockSupport.parkNanos(step);
+            if (Thread.currentThread().isInterrupted()) {
+                fail("interrupted before " + what + " happened", last);
+            }
             step = Math.min(step + step / 4, LONGEST_STEP_NANOS);
         }
         fail(what + " did not happen within " + LIMIT, last);
