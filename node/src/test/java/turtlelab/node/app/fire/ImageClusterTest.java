@@ -24,6 +24,7 @@ import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.Closer;
 import turtlelab.node.consensus.Role;
+import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.Operation;
 
@@ -76,10 +77,12 @@ final class ImageClusterTest {
         var nodes = start(gate);
         var follower = nodes.getLast().node().replica();
         gate.shut();
+        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later
+        // A follower that still counts as active is offered an early image, and needs a second.
+        eventually(() -> !leader(nodes).status().progress().get(follower.self()).recentlyActive());
         put(nodes, PUTS, 5_000);
         var last = nodes.getFirst().node().replica().status().commitIndex();
         var changes = new TreeSet<String>();
-        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later
 
         gate.open(250_000);
         eventually(() -> follower.status().hasLeader());
@@ -89,7 +92,7 @@ final class ImageClusterTest {
                     return follower.status().appliedIndex() >= last;
                 });
         assertThat(nodes.getLast().answer("/metrics")).containsPattern(IMAGES_TAKEN);
-        assertThat(gate.carried()).isBetween(PUTS * 5_000L, PUTS * 6_000L);
+        assertThat(gate.carried()).isBetween(PUTS * 5_000L, PUTS * 5_400L);
         assertThat(changes).as("leaders").hasSize(1);
         assertThat(gate.guests()).as("connections of the two others").isEqualTo(2);
     }
@@ -125,17 +128,20 @@ final class ImageClusterTest {
     }
 
     private static void put(List<TestNode> nodes, int times, int bytes) {
-        var leader =
-                nodes.stream()
-                        .map(node -> node.node().replica())
-                        .filter(replica -> replica.status().role() == Role.LEADER)
-                        .findFirst()
-                        .orElseThrow();
+        var leader = leader(nodes);
         for (int i = 0; i < times; i++) {
             var value = Bytes.utf8("x".repeat(bytes) + i);
             var put = new Operation.Put(Bytes.utf8("k"), value, 0, false, false, false);
             leader.execute(new Command.Write(put)).join();
         }
+    }
+
+    private static Replica leader(List<TestNode> nodes) {
+        return nodes.stream()
+                .<Replica>map(node -> node.node().replica())
+                .filter(replica -> replica.status().role() == Role.LEADER)
+                .findFirst()
+                .orElseThrow();
     }
 
     /** The third is behind the gate, and does not lead. */
