@@ -93,7 +93,7 @@ public final class Curtain {
 
     @Before(order = 2)
     @SuppressWarnings("unchecked") // Serenity takes generic varargs and calls them safe nowhere.
-    public void rise() throws InterruptedException {
+    public void rise() {
         var stage = Stages.ofThisRun().enter();
         setTheStage(
                 Cast.whereEveryoneCan(

@@ -1,10 +1,8 @@
 package turtlelab.features.stage;
 
-import java.time.Duration;
+import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.BlockingDeque;
-import java.util.concurrent.LinkedBlockingDeque;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.IntStream;
 
 /**
@@ -13,27 +11,27 @@ import java.util.stream.IntStream;
  */
 final class Stages {
 
-    private static final Duration PATIENCE = Duration.ofHours(2);
     private static final Stages OF_THIS_RUN = new Stages(Script.stages());
     private static final ThreadLocal<Stage> MINE = new ThreadLocal<>();
 
     private final List<Stage> all;
-    private final BlockingDeque<Stage> free;
+    private final Deque<Stage> free;
 
     private Stages(int count) {
         all = IntStream.range(0, count).mapToObj(Script::new).map(Stage::new).toList();
-        free = new LinkedBlockingDeque<>(all);
+        free = new ConcurrentLinkedDeque<>(all);
     }
 
     static Stages ofThisRun() {
         return OF_THIS_RUN;
     }
 
-    /** Takes a stage for the scenario of this thread, waiting until another leaves one. */
-    Stage enter() throws InterruptedException {
-        var stage = free.pollFirst(PATIENCE.toMinutes(), TimeUnit.MINUTES);
+    /** Takes a stage for the scenario of this thread. {@link Playbill} sees that one is free. */
+    Stage enter() {
+        var stage = free.pollFirst();
         if (stage == null) {
-            throw new IllegalStateException("no stage became free within " + PATIENCE);
+            throw new IllegalStateException(
+                    "more scenarios at once than the %d stages".formatted(all.size()));
         }
         MINE.set(stage);
         return stage;
