@@ -2,6 +2,7 @@ package turtlelab.labctl.cli;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import turtlelab.labctl.cli.auto.AutoCommand;
@@ -98,16 +99,21 @@ final class Verbs {
     }
 
     /**
-     * Those that a command line needs: usually only the one that it begins with. Reading the
-     * options of all verbs takes longer than most commands do.
+     * Those that a command line needs: usually only the one that it begins with, or asks about.
+     * Reading the options of all verbs takes longer than most commands do.
      */
     static List<Class<?>> neededBy(String... words) {
+        if (words.length == 2 && words[0].equals(name(HelpCommand.class))) {
+            return alone(words[1]).map(it -> List.<Class<?>>of(it, HelpCommand.class)).orElse(ALL);
+        }
+        return words.length == 0 ? ALL : alone(words[0]).map(List::<Class<?>>of).orElse(ALL);
+    }
+
+    /** The verb of this name, if it works without the others. */
+    private static Optional<Class<?>> alone(String name) {
         return ALL.stream()
-                .filter(verb -> words.length > 0 && name(verb).equals(words[0]))
-                .filter(verb -> !ABOUT_ALL.contains(verb))
-                .findFirst()
-                .map(List::<Class<?>>of)
-                .orElse(ALL);
+                .filter(verb -> name(verb).equals(name) && !ABOUT_ALL.contains(verb))
+                .findFirst();
     }
 
     private static String name(Class<?> verb) {
