@@ -43,12 +43,7 @@ public final class TheValue {
     /** What was acknowledged to the actor and cannot be read, as "key at turtle". */
     public static Question<List<String>> lostFrom(NodeSpec turtle) {
         return Question.about("what was acknowledged and is gone from " + turtle.name())
-                .answeredBy(
-                        actor ->
-                                UseTheApi.as(actor).acknowledged().entrySet().stream()
-                                        .filter(entry -> !isThere(actor, entry, turtle))
-                                        .map(entry -> entry.getKey() + " at " + turtle.name())
-                                        .toList());
+                .answeredBy(actor -> lost(UseTheApi.as(actor), turtle));
     }
 
     /** The same at every turtle of the lab. */
@@ -63,8 +58,11 @@ public final class TheValue {
                                         .toList());
     }
 
-    private static boolean isThere(Actor actor, Map.Entry<String, String> put, NodeSpec turtle) {
-        return read(actor, put.getKey(), turtle, Consistency.LINEARIZABLE)
-                .equals(Optional.of(put.getValue()));
+    private static List<String> lost(UseTheApi client, NodeSpec turtle) {
+        var there = client.at(turtle).getAll().found().orElse(Map.of());
+        return client.acknowledged().entrySet().stream()
+                .filter(put -> !put.getValue().equals(there.get(put.getKey())))
+                .map(put -> put.getKey() + " at " + turtle.name())
+                .toList();
     }
 }
