@@ -16,14 +16,13 @@
     <!-- -Dlab.engine=etcd runs the scenarios on the real etcd alone, -Dthorough (as in CI) or
          -Doracle.skip=false on both; -Dlab.driver=netns in network namespaces (as root), docker in
          containers, vagrant in the machines that are up; -Dlab.patience=6 waits so many times
-         longer where all is slower, -Dlab.stages=2 plays fewer features at a time;
+         longer where all is slower, -Dlab.stages=1 plays one feature at a time;
          -Dlab.tls=true secures the labs. -->
     <lab.engine>turtled</lab.engine>
     <lab.driver>local</lab.driver>
     <lab.patience>1</lab.patience>
     <!-- On two cores a third one makes all clusters wait longer, and waiting clusters work too. -->
     <lab.processes>2</lab.processes>
-    <lab.stages>3</lab.stages>
     <lab.tls>false</lab.tls>
     <skipITs>false</skipITs>
     <oracle.skip>true</oracle.skip>
@@ -155,7 +154,6 @@
             <lab.engine>${lab.engine}</lab.engine>
             <lab.driver>${lab.driver}</lab.driver>
             <lab.patience>${lab.patience}</lab.patience>
-            <lab.stages>${lab.stages}</lab.stages>
             <lab.tls>${lab.tls}</lab.tls>
             <labctl.ownJava>${project.basedir}/../labctl/bin/launch</labctl.ownJava>
             <oracle.skip>${oracle.skip}</oracle.skip>

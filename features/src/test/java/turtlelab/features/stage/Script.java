@@ -22,7 +22,12 @@ import turtlelab.labctl.lab.LabFile;
 record Script(int stage) {
 
     private static final int FIRST_NETWORK = 94;
-    private static final int MOST_STAGES = Integer.getInteger("lab.stages", 3);
+
+    /** More labs than cores all wait longer, and a cluster that waits still sends heartbeats. */
+    private static final int USUAL_STAGES =
+            Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 3);
+
+    private static final int MOST_STAGES = Integer.getInteger("lab.stages", USUAL_STAGES);
     private static final String LAN = "10.0.90.";
     private static final Set<String> OWN_LANS = Set.of(NetnsDriver.NAME, DockerDriver.NAME);
 
