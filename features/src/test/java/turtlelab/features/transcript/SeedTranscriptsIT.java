@@ -26,7 +26,8 @@ import turtlelab.labctl.lab.Engine;
 @Execution(ExecutionMode.CONCURRENT)
 class SeedTranscriptsIT {
 
-    private static final String GROWTH = "grow_to_five.transcript";
+    private static final String TO_TWO = "grow_to_two.transcript";
+    private static final String TO_FIVE = "grow_to_five.transcript";
 
     @Parameter Engine engine;
     @TempDir Path folder;
@@ -66,19 +67,20 @@ class SeedTranscriptsIT {
     }
 
     @Test
-    void oneNodeGrowsToFive() throws IOException {
-        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS).play("", GROWTH);
+    void oneNodeGrowsToTwo() throws IOException {
+        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS).play("", TO_TWO);
     }
 
     @Test
-    void itDoesSoByOurEtcdctl() throws IOException {
-        Thorough.only("the same walk once more");
-        Walk.on(engine, folder, Walk.Etcdctl.OURS).play("", GROWTH);
+    void itGrowsToFiveByOurEtcdctl() throws IOException {
+        Thorough.only("the same walk once more; a scenario grows to five");
+        Walk.on(engine, folder, Walk.Etcdctl.OURS).play("", TO_TWO, TO_FIVE);
     }
 
     @Test
-    void theFiveOutliveAnyTwo() throws IOException {
+    void itGrowsToFiveThatOutliveAnyTwo() throws IOException {
         Thorough.only("twenty restarts; a scenario has some of them");
-        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS).play("", GROWTH, "any_two.transcript");
+        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS)
+                .play("", TO_TWO, TO_FIVE, "any_two.transcript");
     }
 }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -50,10 +51,11 @@ class SimulationTest {
 
     @Test
     void aSeedReplaysBitByBit() {
-        for (long seed = 1; seed <= 10; seed++) {
+        var seen = new HashSet<Long>();
+        for (long seed = 1; seed <= Thorough.times(3, 10); seed++) {
             var once = Seeds.run(seed, NodeBugs.NONE, false).hash();
             assertThat(Seeds.run(seed, NodeBugs.NONE, true).hash()).isEqualTo(once);
-            assertThat(Seeds.run(seed + 1, NodeBugs.NONE, false).hash()).isNotEqualTo(once);
+            assertThat(seen.add(once)).as("seed %d differs from the others", seed).isTrue();
         }
     }
 

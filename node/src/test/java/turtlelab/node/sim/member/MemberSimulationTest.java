@@ -3,6 +3,7 @@ package turtlelab.node.sim.member;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import turtlelab.join.base.Thorough;
@@ -51,10 +52,11 @@ class MemberSimulationTest {
 
     @Test
     void aSeedReplaysBitByBit() {
+        var seen = new HashSet<Long>();
         for (long seed = 1; seed <= 3; seed++) {
             var once = run(seed, false).world().trace().hash();
             assertThat(run(seed, true).world().trace().hash()).isEqualTo(once);
-            assertThat(run(seed + 1, false).world().trace().hash()).isNotEqualTo(once);
+            assertThat(seen.add(once)).as("seed %d differs from the others", seed).isTrue();
         }
     }
 

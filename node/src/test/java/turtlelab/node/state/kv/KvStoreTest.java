@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
+import turtlelab.join.base.Thorough;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.AnswerRoom;
 import turtlelab.node.state.KvHash;
@@ -58,10 +59,10 @@ class KvStoreTest {
     }
 
     @Test
-    void twoHundredThousandKeysAreBackInOrderAfterReopening() {
+    void manyKeysAreBackInOrderAfterReopening() {
         var random = new Random(7);
         var expected = new TreeMap<Bytes, Long>();
-        for (int i = 0; i < 200_000; i++) {
+        for (int i = 0; i < Thorough.times(40_000, 200_000); i++) {
             var key = Integer.toString(random.nextInt(1_000_000), 36);
             put(store, key, "v");
             expected.put(Bytes.utf8(key), store.revision());

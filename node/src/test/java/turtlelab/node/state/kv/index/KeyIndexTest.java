@@ -14,8 +14,10 @@ import java.util.TreeMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.join.base.Thorough;
 import turtlelab.node.base.Bytes;
@@ -31,8 +33,12 @@ class KeyIndexTest {
 
     private final KeyIndex index = new KeyIndex(bytes -> Arena.ofAuto().allocate(bytes));
 
+    static LongStream seeds() {
+        return LongStream.rangeClosed(1, Thorough.times(1, 4));
+    }
+
     @ParameterizedTest(name = "seed {0}")
-    @ValueSource(longs = {1, 2, 3, 4})
+    @MethodSource("seeds")
     void theIndexIsWhatASortedMapWouldBe(long seed) {
         var random = new Random(seed);
         var refusals = new Random(seed);
