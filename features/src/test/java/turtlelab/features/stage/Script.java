@@ -23,7 +23,7 @@ record Script(int stage) {
 
     private static final int FIRST_NETWORK = 94;
 
-    /** More labs than cores all wait longer, and a cluster that waits still sends heartbeats. */
+    /** Even an idle lab uses the processor, so a third one only slows two cores down. */
     private static final int USUAL_STAGES =
             Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 3);
 
@@ -36,6 +36,9 @@ record Script(int stage) {
      * etcd starts sooner than a JVM, and so needs fewer to be done as soon as ours.
      */
     static int stages() {
+        if (MOST_STAGES < 1) {
+            throw new IllegalStateException("-Dlab.stages=" + MOST_STAGES + ": use 1 or more");
+        }
         if (!driver().equals(LocalDriver.NAME)) {
             return 1;
         }
