@@ -3,7 +3,6 @@ package turtlelab.join.auto.sim;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -13,22 +12,14 @@ import turtlelab.join.base.Thorough;
 
 /** The loop among hosts that crash, leaders that change and sizes that make no sense. */
 class LoopSimulationTest {
-    private static final int ENOUGH_FOR_EVIDENCE = 1_000;
-    private static final long RUNS = Thorough.times(200, ENOUGH_FOR_EVIDENCE);
+    private static final long RUNS = 1_000;
 
     @Test
-    void noQuorumIsLostAndAllComesRightInEveryRun() {
+    void noQuorumIsLostAndAllComesRightInAThousandRuns() {
         var killed = new TreeSet<String>();
         for (long seed = 0; seed < RUNS; seed++) {
             killed.addAll(Run.of(seed, Bug.NONE).killed());
         }
-        assertThat(killed).contains("leader while nominating", "newcomer while newcomer under way");
-        if (RUNS >= ENOUGH_FOR_EVIDENCE) {
-            assertEveryPhaseWasHit(killed);
-        }
-    }
-
-    private static void assertEveryPhaseWasHit(Set<String> killed) {
         assertThat(killed)
                 .as("who was killed, and when")
                 .contains(
