@@ -1,10 +1,6 @@
 package turtlelab.node.front.plain;
 
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
 import io.netty.handler.timeout.IdleStateHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
 import java.util.Map;
@@ -13,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Time;
 import turtlelab.node.front.Door;
+import turtlelab.node.front.EventLoops;
 import turtlelab.node.front.Matcher;
 import turtlelab.node.front.Receiver;
 import turtlelab.node.front.room.Room;
@@ -25,21 +22,15 @@ import turtlelab.node.tls.LineChannel;
  * service to the other; who asks for anything else is given to the HTTP server.
  */
 public final class FastPath implements AutoCloseable {
-    private static final int EVENT_LOOPS = 2;
     private static final int IDLE_MILLIS = 60_000;
     private static final int PART_MILLIS = 10_000;
-    private static final int STOP_MILLIS = 150;
 
     private final List<PlainService> services;
     private final Map<String, String> headers;
     private final Time time;
     private final Bounds bounds;
     private final Map<EventExecutor, ReplyWriter> writers = new ConcurrentHashMap<>();
-    private final EventLoopGroup loops =
-            new MultiThreadIoEventLoopGroup(
-                    EVENT_LOOPS,
-                    new DefaultThreadFactory("plain-http", true),
-                    NioIoHandler.newFactory());
+    private final EventLoops loops = new EventLoops("plain-http");
 
     /**
      * @param services asked in this order
@@ -109,7 +100,6 @@ public final class FastPath implements AutoCloseable {
 
     @Override
     public void close() throws InterruptedException {
-        loops.shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS)
-                .await(2L * STOP_MILLIS, TimeUnit.MILLISECONDS);
+        loops.stop();
     }
 }

@@ -6,10 +6,6 @@ import io.grpc.ServerServiceDefinition;
 import io.grpc.netty.NettyServerBuilder;
 import io.grpc.protobuf.services.HealthStatusManager;
 import io.netty.channel.ChannelOption;
-import io.netty.channel.EventLoopGroup;
-import io.netty.channel.MultiThreadIoEventLoopGroup;
-import io.netty.channel.nio.NioIoHandler;
-import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -20,6 +16,7 @@ import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
 import turtlelab.node.base.Heap;
+import turtlelab.node.front.EventLoops;
 import turtlelab.node.front.NettyHandoff;
 import turtlelab.node.front.Receiver;
 import turtlelab.node.front.room.RequestRoom;
@@ -37,7 +34,6 @@ import turtlelab.node.replica.Replica;
  * front. Requests run on the event loops, since none of them ever blocks.
  */
 public final class RpcServer implements AutoCloseable {
-    private static final int EVENT_LOOPS = 2;
 
     /** Of the heap for each streaming call: several times what one takes that is silent. */
     private static final int STREAM_BYTES = 16 * 1024;
@@ -63,7 +59,7 @@ public final class RpcServer implements AutoCloseable {
             List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
     private final NettyHandoff handoff;
-    private final EventLoopGroup loops;
+    private final EventLoops loops;
     private final Server server;
     private final OpenStreams streams;
     private final Traffic traffic;
@@ -71,7 +67,7 @@ public final class RpcServer implements AutoCloseable {
 
     private RpcServer(
             NettyHandoff handoff,
-            EventLoopGroup loops,
+            EventLoops loops,
             Server server,
             OpenStreams streams,
             Traffic traffic,
@@ -93,11 +89,7 @@ public final class RpcServer implements AutoCloseable {
             throws IOException {
         LIBRARY.forEach(logger -> logger.setLevel(Level.SEVERE));
         var handoff = new NettyHandoff(channel -> CountedFlow.lead(channel, admission));
-        var loops =
-                new MultiThreadIoEventLoopGroup(
-                        EVENT_LOOPS,
-                        new DefaultThreadFactory("grpc", true),
-                        NioIoHandler.newFactory());
+        var loops = new EventLoops("grpc");
         var builder =
                 NettyServerBuilder.forAddress(InetSocketAddress.createUnresolved("handoff", 0))
                         .channelFactory(() -> handoff)
@@ -178,7 +170,6 @@ public final class RpcServer implements AutoCloseable {
             server.shutdownNow();
             server.awaitTermination(STOP_MILLIS, TimeUnit.MILLISECONDS);
         }
-        loops.shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS)
-                .await(2L * STOP_MILLIS, TimeUnit.MILLISECONDS);
+        loops.stop();
     }
 }

@@ -1,0 +1,41 @@
+package turtlelab.node.front;
+
+import io.netty.channel.IoEventLoop;
+import io.netty.channel.IoHandlerFactory;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.SingleThreadIoEventLoop;
+import io.netty.channel.nio.NioIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** The threads of a server behind a {@link Door}. They leave no connection open when they stop. */
+public final class EventLoops extends MultiThreadIoEventLoopGroup {
+    private static final int THREADS = 2;
+    private static final int STOP_MILLIS = 150;
+
+    /**
+     * @param name what the threads are called after
+     */
+    public EventLoops(String name) {
+        super(THREADS, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
+    }
+
+    /** Ends all connections and the threads, and waits a moment for that. */
+    public void stop() throws InterruptedException {
+        shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS)
+                .await(2L * STOP_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    @Override
+    protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... args) {
+        return new SingleThreadIoEventLoop(this, executor, sockets) {
+            /** Netty's own loop forgets its sockets if the stop comes while it runs a task. */
+            @Override
+            protected void run() {
+                super.run();
+                ioHandler().prepareToDestroy();
+            }
+        };
+    }
+}
