@@ -68,7 +68,8 @@
 
     <!-- Sources are formatted while developing and only checked in CI (profile ci). -->
     <spotless.goal>apply</spotless.goal>
-    <spotless.since>NONE</spotless.since>
+    <spotless.since>${checks.since}</spotless.since>
+    <checks.since>NONE</checks.since>
   </properties>
 
   <dependencyManagement>
@@ -541,6 +542,11 @@
         </property>
       </activation>
       <properties>
+        <!-- It hands the next two to the compiler, as checks.main and checks.test, where they are needed. -->
+        <checks.script>source(session.request.multiModuleProjectDirectory + "/.mvn/checks.bsh");</checks.script>
+        <errorprone.main>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</errorprone.main>
+        <!-- Tests hand in null on purpose and let JUnit fill fields: no NullAway there. -->
+        <errorprone.test>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF</errorprone.test>
         <!--
           Error Prone's own selection, without
           AvoidCommonTypeNames: nested words such as V2Result.Error are read with their outer name.
@@ -621,29 +627,19 @@
       </properties>
       <build>
         <plugins>
-          <!-- Maven compiles only what has changed, and would pass over what -Dfast or an editor has
-               compiled without checks. So classes that are newer than the last checked build go.
-               Not by Ant, which wants the jars of other modules before they are built. -->
+          <!-- Not by Ant, which wants the jars of other modules before they are built. -->
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
             <executions>
               <execution>
-                <id>drop-unchecked</id>
+                <id>choose-checks</id>
                 <phase>initialize</phase>
                 <goals>
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <source><![CDATA[
-                    checked = new File(project.build.directory, "checked").lastModified();
-                    drop(File file) {
-                      if (file.isDirectory()) for (File each : file.listFiles()) drop(each);
-                      else if (file.lastModified() > checked && file.name.endsWith(".class")) file.delete();
-                    }
-                    drop(new File(project.build.outputDirectory));
-                    drop(new File(project.build.testOutputDirectory));
-                  ]]></source>
+                  <source>${checks.script} beforeCompiling("${checks.since}");</source>
                 </configuration>
               </execution>
               <execution>
@@ -653,10 +649,7 @@
                   <goal>bsh-property</goal>
                 </goals>
                 <configuration>
-                  <source>
-                    new File(project.build.directory).mkdirs();
-                    new FileOutputStream(new File(project.build.directory, "checked")).close();
-                  </source>
+                  <source>${checks.script} afterCompiling();</source>
                 </configuration>
               </execution>
             </executions>
@@ -710,16 +703,15 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</arg>
+                    <arg>${checks.main}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
-              <!-- Tests hand in null on purpose and let JUnit fill fields: no NullAway there. -->
               <execution>
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF</arg>
+                    <arg>${checks.test}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -845,7 +837,7 @@
         <module>packaging</module>
       </modules>
     </profile>
-    <!-- What a clone has from its origin has passed CI: only the rest needs formatting. -->
+    <!-- What a clone has from its origin has passed CI: only the rest is formatted and checked. -->
     <profile>
       <id>clone</id>
       <activation>
@@ -854,7 +846,7 @@
         </file>
       </activation>
       <properties>
-        <spotless.since>origin/HEAD</spotless.since>
+        <checks.since>origin/HEAD</checks.since>
       </properties>
     </profile>
     <profile>
@@ -867,7 +859,7 @@
       </activation>
       <properties>
         <spotless.goal>check</spotless.goal>
-        <spotless.since>NONE</spotless.since>
+        <checks.since>NONE</checks.since>
       </properties>
     </profile>
   </profiles>
