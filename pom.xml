@@ -850,6 +850,17 @@
       </properties>
     </profile>
     <profile>
+      <id>thorough</id>
+      <activation>
+        <property>
+          <name>thorough</name>
+        </property>
+      </activation>
+      <properties>
+        <checks.since>NONE</checks.since>
+      </properties>
+    </profile>
+    <profile>
       <id>ci</id>
       <activation>
         <property>

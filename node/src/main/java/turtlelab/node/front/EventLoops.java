@@ -30,7 +30,7 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup {
     @Override
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... args) {
         return new SingleThreadIoEventLoop(this, executor, sockets) {
-            /** Netty's own loop forgets its sockets if the stop comes while it runs a task. */
+            // Netty's own loop forgets its sockets if the stop comes while it runs a task.
             @Override
             protected void run() {
                 super.run();
