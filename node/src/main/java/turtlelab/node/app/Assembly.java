@@ -7,8 +7,9 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.node.app.peer.PlainMembers;
+import turtlelab.node.app.peer.PlainText;
 import turtlelab.node.app.security.SecurityConfig;
-import turtlelab.node.app.upkeep.PlainSums;
 import turtlelab.node.auth.SimpleTokens;
 import turtlelab.node.auto.Nominator;
 import turtlelab.node.base.Closer;
@@ -50,7 +51,6 @@ import turtlelab.node.peer.http.PeerRoutes;
 import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.peer.traffic.CountedTransport;
 import turtlelab.node.replica.LocalReplica;
-import turtlelab.node.replica.Replica;
 import turtlelab.node.replica.ReplicaSettings;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
@@ -152,13 +152,16 @@ record Assembly(
         return lessor;
     }
 
-    AutoCloseable peerPort(PeerNetwork network, PeerRoutes routes, Replica replica)
-            throws Exception {
+    AutoCloseable peerPort(PeerNetwork network, PeerRoutes routes) throws Exception {
         var streams = new Door(Matcher.startsWith(PeerNetwork.magic()), network::take);
         var port =
                 new Port("peer", Addresses.of(config.urls().listenPeer(), security.peer()), time);
         try (var opening = new Closer()) {
-            var told = List.<PlainService>of(new PlainSums(replica), new PlainMembers(routes));
+            var told =
+                    List.<PlainService>of(
+                            PlainText.keepAlives(routes),
+                            PlainText.sums(routes),
+                            new PlainMembers(routes));
             var plain = opening.add(new FastPath(told, Map.of(), new Room(PEER_BODIES, 0), time));
             opening.add(
                     PortFront.open(

@@ -81,7 +81,7 @@ public final class Node implements AutoCloseable {
             var members = build.members(replica, network, calls);
             var lessor = opening.add(build.lessor(replica));
             var routes = new PeerRoutes(replica, members, lessor, time);
-            opening.add(build.peerPort(network, routes, replica));
+            opening.add(build.peerPort(network, routes));
             var engine = build.engine(replica, log, network, switchboard.traffic());
             opening.add(() -> engine.transferAndClose(HANDOVER));
             replica.connect(engine);

@@ -32,7 +32,9 @@ import turtlelab.node.state.auth.Asker;
 public final class Lessor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lessor.class);
     private static final long PERIOD_MILLIS = 100;
-    private static final int KEEPALIVES_PER_ROUND = 1024;
+
+    /** Their IDs fit the 16 KiB that a leader takes without its HTTP server. */
+    private static final int KEEPALIVES_PER_ROUND = 960;
 
     /** Clients may have chosen an id that is drawn later; nobody has chosen so many. */
     private static final int MOST_DRAWS = 10;

@@ -42,6 +42,23 @@ final class LeaseClusterTest {
         assertThat(follower.v3("/lease/timetolive", "{\"ID\":7}")).contains("\"TTL\":\"-1\"");
     }
 
+    /** On a busy machine the start of that server can take longer than a lease lives. */
+    @Test
+    void aKeepaliveAtAFollowerDoesNotWaitForAnHttpServerOfTheLeader() throws Exception {
+        var before = peerServerThreads();
+        var follower = start(70, 2).stream().filter(it -> !leads(it)).findFirst().orElseThrow();
+        follower.v3("/lease/grant", "{\"TTL\":600,\"ID\":7}");
+
+        assertThat(follower.v3("/lease/keepalive", "{\"ID\":7}")).contains("\"TTL\":\"600\"");
+        assertThat(peerServerThreads()).isSubsetOf(before);
+    }
+
+    private static List<Thread> peerServerThreads() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith("peer-http"))
+                .toList();
+    }
+
     @Test
     void aNewLeaderGivesALeaseItsWholeTimeAgain() throws Exception {
         var nodes = start(71, 3);

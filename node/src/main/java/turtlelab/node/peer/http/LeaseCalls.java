@@ -29,7 +29,7 @@ public final class LeaseCalls implements LeaderLine {
     @Override
     public CompletableFuture<Optional<List<LeaseAnswer>>> keepAlive(
             MemberInfo leader, List<Long> leases) {
-        return ask(leader, "/leases", LeaseText.ids(leases), LeaseText::readAnswers);
+        return ask(leader, PeerRoutes.KEEPALIVES, LeaseText.ids(leases), LeaseText::readAnswers);
     }
 
     @Override

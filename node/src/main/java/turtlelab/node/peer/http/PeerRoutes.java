@@ -4,7 +4,9 @@ import io.javalin.config.JavalinConfig;
 import io.javalin.http.Context;
 import io.javalin.http.HandlerType;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.Time;
 import turtlelab.node.lease.Lessor;
@@ -16,6 +18,7 @@ import turtlelab.node.state.KvHash;
 /** The HTTP side of the peer port: what members ask each other outside of the Raft stream. */
 public final class PeerRoutes {
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
+    public static final String KEEPALIVES = "/leases";
 
     private static final String SERVER = "3.4.23";
     private static final List<HandlerType> WRITING =
@@ -39,9 +42,9 @@ public final class PeerRoutes {
         routes.get("/members", this::list);
         routes.post("/members/promote/{id}", this::promote);
         routes.get("/members/hashkv", this::hash);
-        routes.get(SumsText.PATH, this::sums);
-        routes.post("/leases", this::keepAlive);
-        routes.post("/leases/internal", this::timeToLive);
+        routes.get(SumsText.PATH, it -> tell(it, sums(Objects.toString(it.queryString(), ""))));
+        routes.post(KEEPALIVES, it -> tell(it, keepAlive(it.body())));
+        routes.post("/leases/internal", it -> tell(it, timeToLive(it.body())));
         routes.get("/version", this::version);
         routes.get("/health", this::health);
         routes.get("/raft/probing", this::probing);
@@ -81,15 +84,17 @@ public final class PeerRoutes {
         }
     }
 
-    private void sums(Context request) {
-        var query = request.queryString() == null ? "" : request.queryString();
-        request.future(
-                () ->
-                        SumsAnswer.of(replica, query)
-                                .thenAccept(
-                                        answer ->
-                                                request.status(answer.status())
-                                                        .result(answer.body())));
+    /** Completes within seconds, and never fails: a member that cannot tell says so. */
+    public CompletableFuture<TextAnswer> sums(String query) {
+        var question = SumsText.question(query);
+        if (question.isEmpty()) {
+            return TextAnswer.NO_QUESTION.atOnce();
+        }
+        return replica.upkeep()
+                .sums(question.get())
+                .exceptionally(_ -> Optional.empty())
+                .thenApply(sums -> sums.map(it -> SumsText.write(replica.self(), it) + "\n"))
+                .thenApply(text -> TextAnswer.of(text, TextAnswer.NOT_AT_ENTRY));
     }
 
     private void version(Context request) {
@@ -121,42 +126,30 @@ public final class PeerRoutes {
         request.future(() -> members.promote(id).thenAccept(answer -> tell(request, answer)));
     }
 
-    private void keepAlive(Context request) {
-        var ids = LeaseText.readIds(request.body());
+    /** Renews the leases that a follower names. Does not block. */
+    public CompletableFuture<TextAnswer> keepAlive(String body) {
+        var ids = LeaseText.readIds(body);
         if (ids.isEmpty()) {
-            request.status(400).result("error unmarshalling request\n");
-            return;
+            return TextAnswer.UNREADABLE.atOnce();
         }
-        request.future(
-                () ->
-                        lessor.keepAliveAsLeader(ids.get())
-                                .thenAccept(
-                                        answers -> tell(request, answers.map(LeaseText::answers))));
+        return lessor.keepAliveAsLeader(ids.get())
+                .thenApply(answers -> answers.map(LeaseText::answers))
+                .thenApply(text -> TextAnswer.of(text, TextAnswer.NOT_LEADER));
     }
 
-    private void timeToLive(Context request) {
-        var question = LeaseText.readQuestion(request.body());
+    private CompletableFuture<TextAnswer> timeToLive(String body) {
+        var question = LeaseText.readQuestion(body);
         if (question.isEmpty()) {
-            request.status(400).result("error unmarshalling request\n");
-            return;
+            return TextAnswer.UNREADABLE.atOnce();
         }
-        request.future(
-                () ->
-                        lessor.timeToLiveAsLeader(question.get())
-                                .thenAccept(
-                                        answers ->
-                                                tell(
-                                                        request,
-                                                        answers.map(List::getFirst)
-                                                                .map(LeaseText::answer))));
+        return lessor.timeToLiveAsLeader(question.get())
+                .thenApply(answers -> answers.map(List::getFirst).map(LeaseText::answer))
+                .thenApply(text -> TextAnswer.of(text, TextAnswer.NOT_LEADER));
     }
 
-    private static void tell(Context request, Optional<String> answer) {
-        if (answer.isPresent()) {
-            request.result(answer.get());
-        } else {
-            request.status(503).result("etcdserver: not leader\n");
-        }
+    private static void tell(Context request, CompletableFuture<TextAnswer> answer) {
+        request.future(
+                () -> answer.thenAccept(it -> request.status(it.status()).result(it.body())));
     }
 
     private void tell(Context request, Answer answer) {

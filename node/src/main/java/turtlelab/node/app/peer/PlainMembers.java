@@ -1,4 +1,4 @@
-package turtlelab.node.app;
+package turtlelab.node.app.peer;
 
 import java.util.List;
 import java.util.Map;
@@ -11,7 +11,7 @@ import turtlelab.node.peer.http.PeerRoutes;
  * The listing of members on the peer port without its HTTP server: founders ask each other for it
  * while all of them are starting.
  */
-record PlainMembers(PeerRoutes routes) implements PlainService {
+public record PlainMembers(PeerRoutes routes) implements PlainService {
     private static final String PATH = "/members";
 
     @Override
