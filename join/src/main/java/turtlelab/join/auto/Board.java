@@ -27,6 +27,7 @@ public record Board(
         Optional<String> paused,
         long lastEntry) {
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
+    private static final Pattern SEPARATOR = Pattern.compile("[,;\\s]+");
 
     public Board {
         volunteers = volunteers.stream().sorted(Comparator.comparing(Volunteer::name)).toList();
@@ -118,7 +119,7 @@ public record Board(
     /** mgmt's own lists are split at commas, semicolons and blanks. */
     public static List<String> urls(String text) {
         var urls = new HashSet<String>();
-        for (var part : text.split("[,;\\s]+", -1)) {
+        for (var part : SEPARATOR.split(text, -1)) {
             if (!part.isEmpty()) {
                 urls.add(part);
             }

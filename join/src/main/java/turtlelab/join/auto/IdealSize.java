@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * How many members are wanted. Three keys can say so and the newest one that makes sense counts;
@@ -22,6 +23,7 @@ public record IdealSize(
     /** mgmt's numbers had 16 bits; a greater one was cut off to something else. */
     public static final int MOST = 65_535;
 
+    private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Set<String> KEYS =
             Set.of(AutoKeys.SIZE, AutoKeys.SIZE_2016, AutoKeys.SIZE_2018);
 
@@ -59,7 +61,7 @@ public record IdealSize(
     /** Why the text is no size; empty when it is one. */
     public static Optional<String> refusal(String text) {
         var number = text.strip();
-        if (!number.matches("[+-]?[0-9]{1,18}")) {
+        if (!NUMBER.matcher(number).matches()) {
             return Optional.of(
                     "\"%s\" is no number of members: use 1 to %d"
                             .formatted(

@@ -184,7 +184,7 @@ class V2WatchTest {
             var value = "v".repeat(16_000);
             await(() -> watchers() == 1);
             for (int i = 0; i < 2_000; i++) {
-                put("/a", value);
+                put("/a", i < 600 ? value : "v"); // once the sockets are full, any event will do
             }
             var received = client.rest();
             assertThat(received).contains("\"modifiedIndex\":4,").doesNotContain(":2003,");
