@@ -1,5 +1,6 @@
 package turtlelab.join.base;
 
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.NoRouteToHostException;
@@ -8,6 +9,7 @@ import java.net.UnknownHostException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
+import java.util.Objects;
 
 /** Failures of the network and of files as phrases for people. */
 public final class Reason {
@@ -22,7 +24,8 @@ public final class Reason {
             case NoSuchFileException _ -> "it is not there";
             case AccessDeniedException _ -> "permission denied";
             case FileSystemException e when e.getReason() != null -> e.getReason();
-            default -> String.valueOf(failure.getMessage());
+            case EOFException e when e.getMessage() == null -> "it ended too soon";
+            default -> Objects.toString(failure.getMessage(), failure.getClass().getSimpleName());
         };
     }
 }

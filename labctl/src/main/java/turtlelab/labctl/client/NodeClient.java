@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
 import turtlelab.ctl.client.Member;
+import turtlelab.join.base.Reason;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsTrouble;
 
@@ -257,7 +258,7 @@ public final class NodeClient {
             return new Answer.Missing<>(
                     "no answer from %s within %.1f s".formatted(url, limit.toMillis() / 1000.0));
         } catch (IOException e) {
-            return new Answer.Missing<>(url + ": " + TlsTrouble.in(e).orElse(e.getMessage()));
+            return new Answer.Missing<>(url + ": " + TlsTrouble.in(e).orElse(Reason.of(e)));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return new Answer.Missing<>("interrupted");

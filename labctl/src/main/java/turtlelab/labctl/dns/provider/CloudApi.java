@@ -17,6 +17,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
+import turtlelab.join.base.Reason;
 
 /**
  * Calls of a cloud's DNS API in Cloudflare's shape: JSON in, JSON with {@code success} out. When it
@@ -97,7 +98,7 @@ final class CloudApi {
         } catch (IOException e) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "the DNS API at %s cannot be reached: %s".formatted(base, e.getMessage()),
+                    "the DNS API at %s cannot be reached: %s".formatted(base, Reason.of(e)),
                     e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -16,6 +16,7 @@ import org.xbill.DNS.Update;
 import org.xbill.DNS.ZoneTransferException;
 import org.xbill.DNS.ZoneTransferIn;
 import turtlelab.drivers.exec.LabFailure;
+import turtlelab.join.base.Reason;
 
 /** A name server that takes dynamic updates (RFC 2136) and gives its zone away (AXFR). */
 public final class Updates implements Provider {
@@ -43,7 +44,9 @@ public final class Updates implements Provider {
             transfer.setTimeout(LIMIT);
             transfer.run();
             return transfer.getAXFR().stream().filter(Updates::isOurs).distinct().toList();
-        } catch (IOException | ZoneTransferException e) {
+        } catch (IOException e) {
+            throw failed("does not give its records away", Reason.of(e), e);
+        } catch (ZoneTransferException e) {
             throw failed("does not give its records away", String.valueOf(e.getMessage()), e);
         }
     }
@@ -78,7 +81,7 @@ public final class Updates implements Provider {
         try {
             answer = resolver.send(update);
         } catch (IOException e) {
-            throw failed("cannot be reached", String.valueOf(e.getMessage()), e);
+            throw failed("cannot be reached", Reason.of(e), e);
         }
         if (answer.getRcode() != Rcode.NOERROR) {
             throw failed("refuses the update", Rcode.string(answer.getRcode()), null);

@@ -65,6 +65,15 @@ class CloudTest {
     }
 
     @Test
+    void anApiThatIsAwayIsToldWithTheReason() {
+        var account = fake.account("secret");
+        fake.close();
+        assertThatThrownBy(() -> Cloud.open(account, "lab.test", new HandClock()))
+                .hasMessageContaining("cannot be reached")
+                .hasMessageNotContaining("null");
+    }
+
+    @Test
     void refusalsTellWhatTheApiSays() {
         assertThatThrownBy(() -> Cloud.open(fake.account("wrong"), "lab.test", new HandClock()))
                 .isInstanceOf(LabFailure.class)
