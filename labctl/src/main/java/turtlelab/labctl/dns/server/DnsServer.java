@@ -10,7 +10,9 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
@@ -38,6 +40,7 @@ public final class DnsServer implements AutoCloseable {
     private static final int MOST_SLOW_ANSWERS = 1_000;
     private static final int IDLE_MILLIS = 10_000;
     private static final int RECORDS_PER_MESSAGE = 100;
+    private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
 
     private final DatagramSocket datagrams;
     private final ServerSocket connections;
@@ -47,6 +50,10 @@ public final class DnsServer implements AutoCloseable {
     private final Semaphore free = new Semaphore(MOST_CONNECTIONS);
     private final Semaphore slow = new Semaphore(MOST_SLOW_ANSWERS);
     private final AtomicLong requests = new AtomicLong();
+    private final List<Thread> listeners =
+            List.of(
+                    Thread.ofPlatform().daemon().name("dns-udp").unstarted(this::receive),
+                    Thread.ofPlatform().daemon().name("dns-tcp").unstarted(this::accept));
 
     /** Conversations under way: they end with the server. */
     private final Set<Socket> conversations = ConcurrentHashMap.newKeySet();
@@ -84,8 +91,7 @@ public final class DnsServer implements AutoCloseable {
             var same = new InetSocketAddress(address.getAddress(), tcp.getLocalPort());
             var udp = udp(same, tcp);
             var server = new DnsServer(udp, tcp, new Answers(zone), misbehaviour, time);
-            Thread.ofPlatform().daemon().name("dns-udp").start(server::receive);
-            Thread.ofPlatform().daemon().name("dns-tcp").start(server::accept);
+            server.listeners.forEach(Thread::start);
             return server;
         } catch (IOException e) {
             throw new LabFailure(
@@ -277,6 +283,13 @@ public final class DnsServer implements AutoCloseable {
         datagrams.close();
         quietly(connections);
         conversations.forEach(DnsServer::quietly);
+        try {
+            for (var listener : listeners) {
+                listener.join(LONGEST_STOP); // a port stays open while a thread waits at it
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     private static void quietly(Closeable port) {

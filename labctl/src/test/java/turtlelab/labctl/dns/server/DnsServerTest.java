@@ -300,4 +300,21 @@ class DnsServerTest {
         return Misbehaviour.NONE.under(
                 new Climate(List.of(new Cast(List.of()).fault(Wish.parse(fault), 1, 0)), 0));
     }
+
+    @Test
+    void aTransferThatBreaksOffIsToldInWords() {
+        reopen(new Misbehaviour(Duration.ZERO, Map.of(), 1, Duration.ZERO));
+        assertThatThrownBy(new Updates(server.address(), ZONE, Optional.empty())::records)
+                .hasMessageContaining("(it ended too soon)");
+    }
+
+    @Test
+    void itsPortsAreFreeAsSoonAsItIsClosed() throws IOException {
+        var address = server.address();
+        for (int round = 0; round < 20; round++) {
+            assertThat(ask("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);
+            server.close();
+            server = DnsServer.open(address, zone, Misbehaviour.NONE, time);
+        }
+    }
 }
