@@ -42,21 +42,21 @@
     <!-- These versions were resolved and run together; Central's mirrors lack some of the others. -->
     <archunit.version>1.4.1</archunit.version>
     <assertj.version>3.27.6</assertj.version>
-    <bouncycastle.version>1.86</bouncycastle.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <cucumber.version>7.31.0</cucumber.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <errorprone.version>2.50.0</errorprone.version>
     <google-java-format.version>1.28.0</google-java-format.version>
-    <grpc.version>1.81.0</grpc.version>
+    <grpc.version>1.85.1</grpc.version>
     <h2.version>2.4.240</h2.version>
-    <jackson.version>2.22.1</jackson.version>
-    <javalin.version>7.2.3</javalin.version>
+    <jackson.version>2.23.0</jackson.version>
+    <javalin.version>7.3.0</javalin.version>
     <jetcd.version>0.8.7</jetcd.version>
-    <jetty.version>12.1.12</jetty.version>
+    <jetty.version>12.1.15</jetty.version>
     <jspecify.version>1.0.0</jspecify.version>
     <junit.version>5.13.4</junit.version>
     <junit4.version>4.13.2</junit4.version>
-    <netty.version>4.2.12.Final</netty.version>
+    <netty.version>4.2.21.Final</netty.version>
     <nullaway.version>0.13.8</nullaway.version>
     <picocli.version>4.7.7</picocli.version>
     <prometheus.version>1.8.0</prometheus.version>
@@ -282,11 +282,6 @@
       <dependency>
         <groupId>net.serenity-bdd</groupId>
         <artifactId>serenity-screenplay</artifactId>
-        <version>${serenity.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>net.serenity-bdd</groupId>
-        <artifactId>serenity-ensure</artifactId>
         <version>${serenity.version}</version>
       </dependency>
       <dependency>

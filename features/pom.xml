@@ -69,11 +69,6 @@
     </dependency>
     <dependency>
       <groupId>net.serenity-bdd</groupId>
-      <artifactId>serenity-ensure</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>net.serenity-bdd</groupId>
       <artifactId>serenity-cucumber</artifactId>
       <scope>test</scope>
     </dependency>
