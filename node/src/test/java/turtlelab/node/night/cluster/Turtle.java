@@ -25,7 +25,7 @@ public final class Turtle implements AutoCloseable {
     private static final String PROGRAM = "node/bin/turtled";
 
     private static final Map<String, String> ENVIRONMENT =
-            Map.of("TURTLED_HEAP", "128m", "TURTLED_BRIEF", "yes");
+            Map.of("TURTLED_HEAP", "128m", "TURTLED_BRIEF", "");
 
     private static final int CALL_SECONDS = 2;
     private static final int CHANGE_SECONDS = 10;
