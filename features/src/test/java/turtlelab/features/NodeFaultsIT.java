@@ -90,10 +90,11 @@ class NodeFaultsIT {
 
     @Test
     void aSlowDiskHoldsUpWritesAndAFailingOneEndsTheNodeUntilItsTimeIsUp() throws Exception {
-        strike("disk-slow all 700ms");
+        strike("disk-slow all 1100ms");
         long before = lab.time().nanos();
         assertThat(write()).isPresent();
-        assertThat(lab.time().since(before)).isGreaterThan(Duration.ofMillis(700));
+        assertThat(lab.time().since(before)).isGreaterThan(Duration.ofMillis(1100));
+        await(() -> log().contains("slow fdatasync"));
         faults.healOwn();
 
         strike("disk-error all --for 5s");

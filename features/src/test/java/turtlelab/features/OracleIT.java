@@ -1,6 +1,5 @@
 package turtlelab.features;
 
-import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.Suite;
 import turtlelab.features.stage.Curtain;
@@ -14,13 +13,8 @@ public class OracleIT extends AcceptanceIT {
 
     private static final String REPORT = "serenity.outputDirectory";
 
-    private static final AtomicBoolean BEGUN = new AtomicBoolean();
-
     @BeforeSuite
     static void onTheRealEtcd() {
-        if (BEGUN.getAndSet(true)) {
-            return; // a second try, in the same process
-        }
         if (Boolean.getBoolean("oracle.skip")) {
             System.setProperty(Curtain.LEFT_OUT, "oracle.skip is set");
         } else if (System.getProperty("lab.engine", "").equals("etcd")) {

@@ -34,7 +34,7 @@ Feature: Killing turtles loses nothing
       Then "shape" was not acknowledged to Ada
       And Ada still reads what turtle3 has stored of "colour": "red"
 
-  Rule: What was acknowledged outlives a power cut
+  Rule: What was acknowledged survives a crash of all nodes
 
     Scenario: All turtles are killed at once and start again
       Given a healthy lab of 3 turtles

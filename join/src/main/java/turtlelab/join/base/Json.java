@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import turtlelab.join.text.Printable;
 
 /** JSON from strangers: what is not there reads as empty. */
@@ -33,5 +34,13 @@ public final class Json {
     /** Any plain object as text, with all control characters escaped. */
     public static String write(Object value) {
         return Printable.spelt(JSON.valueToTree(value).toString());
+    }
+
+    /** Indented text, with all control characters in strings escaped. */
+    public static String pretty(JsonNode json) {
+        return json.toPrettyString()
+                .lines()
+                .map(Printable::spelt)
+                .collect(Collectors.joining("\n"));
     }
 }

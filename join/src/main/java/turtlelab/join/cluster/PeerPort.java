@@ -32,7 +32,7 @@ public record PeerPort(String url, Duration limit, Tls tls) {
         if (reply.status() != 200) {
             throw new IOException("status " + reply.status());
         }
-        return read(Json.read(reply.body()));
+        return read(Json.read(reply.body()), "id");
     }
 
     /** Where clients reach the members, as far as they have published it and this one knows. */
@@ -61,13 +61,16 @@ public record PeerPort(String url, Duration limit, Tls tls) {
         }
     }
 
-    private static List<Member> read(JsonNode members) {
-        return StreamSupport.stream(members.spliterator(), false).map(PeerPort::member).toList();
+    /** Reads a member list; the gateway's differs only in the name of the ID field. */
+    public static List<Member> read(JsonNode members, String idField) {
+        return StreamSupport.stream(members.spliterator(), false)
+                .map(it -> member(it, idField))
+                .toList();
     }
 
-    private static Member member(JsonNode json) {
+    private static Member member(JsonNode json, String idField) {
         return new Member(
-                Long.parseUnsignedLong(json.path("id").asText("0")),
+                Long.parseUnsignedLong(json.path(idField).asText("0")),
                 json.path("name").asText(),
                 Json.texts(json.path("peerURLs")),
                 Json.texts(json.path("clientURLs")),

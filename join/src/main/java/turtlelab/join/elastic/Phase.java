@@ -1,5 +1,7 @@
 package turtlelab.join.elastic;
 
+import turtlelab.join.quorum.Voters;
+
 /** Whether a cluster is still to be founded. */
 public enum Phase {
     FOUNDING,
@@ -14,7 +16,7 @@ public enum Phase {
      * @param anyActive whether some member lives and knows a leader
      */
     public static Phase of(int listed, int size, boolean anyActive) {
-        if (listed < size / 2 + 1) {
+        if (listed < Voters.quorum(size)) {
             return FOUNDING;
         }
         return listed >= size || anyActive ? EXISTING : FOUNDING;

@@ -23,6 +23,9 @@ public record LabSocket(Path data) {
     /** A node's answer to a hardship. */
     public static final String DONE = "ok";
 
+    /** The request that makes a node drop its unsynced writes and stop all file access. */
+    public static final String POWER_LOSS = "power-loss";
+
     private static final String NAME = "lab.sock";
     private static final int LONGEST_ADDRESS = 100;
     private static final Duration FORWARD_TIMEOUT = Duration.ofMinutes(1);
@@ -48,8 +51,13 @@ public record LabSocket(Path data) {
 
     /** Returns when the node is under this hardship. */
     public void tell(Hardship hardship) throws IOException {
+        tell(hardship.line());
+    }
+
+    /** Returns when the node has carried out this request. */
+    public void tell(String request) throws IOException {
         try (var node = call()) {
-            node.say(hardship.line());
+            node.say(request);
             var answer = node.hear(PATIENCE);
             if (!answer.equals(DONE)) {
                 throw new IOException(answer);

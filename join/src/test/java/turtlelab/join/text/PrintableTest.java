@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.join.base.Json;
 
 class PrintableTest {
     @ParameterizedTest
@@ -17,5 +18,12 @@ class PrintableTest {
     void lettersOfAnyScriptAndJoinedEmojiStay() {
         var text = "Schildkröte 亀 🐢" + Character.toString(0x200d) + "🐢";
         assertThat(Printable.line(text)).isEqualTo(text);
+    }
+
+    @Test
+    void indentedJsonKeepsItsLinesAndEscapesControlsInStrings() {
+        var json = Json.read("{\"a\":\"\\u009b\\u202e\\n\"}");
+
+        assertThat(Json.pretty(json)).isEqualTo("{\n  \"a\" : \"\\u009b\\u202e\\n\"\n}");
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.bench.work.Measured;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.render.Table;
@@ -99,7 +100,7 @@ public final class Results {
         rows.forEach(
                 (name, row) ->
                         row.runs().keySet().forEach(it -> fill(array.addObject(), name, row, it)));
-        return array.toPrettyString();
+        return Json.pretty(array);
     }
 
     private static void fill(ObjectNode json, String name, Row row, Engine engine) {

@@ -6,6 +6,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.InParallel;
+import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.Bootstrap;
 import turtlelab.labctl.lab.Engine;
@@ -79,7 +80,7 @@ public record Starts(Engine engine, String heap, int nodes, Duration apart, Prog
     private String told(Strip strip) {
         var first = at(strip, engine.word() + 1 + STARTED);
         var led = at(strip, LED);
-        var quorum = at(strip, engine.word() + (nodes / 2 + 1) + STARTED);
+        var quorum = at(strip, engine.word() + Voters.quorum(nodes) + STARTED);
         return "a leader after %s, %s after the start that made a quorum; all healthy after %s"
                 .formatted(
                         Comparison.seconds(led.minus(first)),

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import turtlelab.join.base.InParallel;
 import turtlelab.join.base.Reason;
+import turtlelab.join.base.UrlAuthority;
 import turtlelab.join.cluster.PeerPort;
 import turtlelab.join.srv.Dns;
 import turtlelab.join.srv.DnsFailure;
@@ -143,8 +144,8 @@ public record Behind(String domain, Dns dns, Duration limit) {
     /** The name server of the lab is not the machine's, so names are resolved here. */
     private String resolved(String url) throws DnsFailure {
         var uri = URI.create(url);
-        var address = dns.addresses(uri.getHost()).getFirst();
+        var address = dns.addresses(UrlAuthority.of(uri).host()).getFirst();
         var host = address.contains(":") ? "[" + address + "]" : address;
-        return "http://%s:%d".formatted(host, uri.getPort());
+        return "http://%s:%d".formatted(host, UrlAuthority.of(uri).port());
     }
 }

@@ -11,6 +11,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 import turtlelab.join.base.Clock;
+import turtlelab.join.base.UrlAuthority;
 import turtlelab.join.cluster.Member;
 import turtlelab.labctl.dns.provider.Provider;
 
@@ -71,7 +72,7 @@ public record Sync(Provider provider, String domain, long ttlSeconds, Clock time
 
     private void add(
             List<Record> records, String service, Member member, URI url, List<Record> present) {
-        var host = url.getHost().replaceAll("[\\[\\]]", "");
+        var host = UrlAuthority.of(url).host().replaceAll("[\\[\\]]", "");
         boolean isNamed = host.endsWith("." + domain);
         var name = NodeRecords.name(isNamed ? host : member.name() + "." + domain);
         if (isNamed) {
@@ -82,7 +83,8 @@ public record Sync(Provider provider, String domain, long ttlSeconds, Clock time
             records.add(new AAAARecord(name, DClass.IN, ttlSeconds, literal(host)));
         }
         var at = NodeRecords.name(service + "." + domain);
-        records.add(new SRVRecord(at, DClass.IN, ttlSeconds, 0, 0, url.getPort(), name));
+        records.add(
+                new SRVRecord(at, DClass.IN, ttlSeconds, 0, 0, UrlAuthority.of(url).port(), name));
     }
 
     private static java.net.InetAddress literal(String host) {

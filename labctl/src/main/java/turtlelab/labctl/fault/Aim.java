@@ -4,11 +4,14 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.InParallel;
+import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.kind.Cast;
 import turtlelab.labctl.fault.kind.Climate;
@@ -16,13 +19,14 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.look.Membership;
 
 /** Looks at the cluster before a fault is struck: who is meant, and whether a majority is left. */
 record Aim(LiveLab lab, Climate climate) {
 
     private static final Duration ELECTION = Duration.ofSeconds(20);
 
-    /** Followers that run and have no fault come first. */
+    /** Roles go to members only. Voters that run and have no fault come first. */
     Cast cast(Wish wish) throws InterruptedException {
         var names = lab.lab().nodes().stream().map(NodeSpec::name);
         if (!wish.needsLeader()) {
@@ -31,9 +35,17 @@ record Aim(LiveLab lab, Climate climate) {
         var running = running();
         var leader = leader(running);
         var hit = climate.nodes(_ -> true);
+        var membership = Membership.by(lab, lab.lab().node(leader));
+        var named = wish.groups().stream().flatMap(List::stream).toList();
+        Predicate<String> member =
+                name -> membership.map(it -> it.has(lab.lab().node(name))).orElse(true);
+        Predicate<String> voter =
+                name -> membership.map(it -> it.isVoter(lab.lab().node(name))).orElse(true);
         return new Cast(
-                names.sorted(
+                names.filter(member.or(named::contains))
+                        .sorted(
                                 Comparator.comparing((String it) -> !it.equals(leader))
+                                        .thenComparing(it -> !voter.test(it))
                                         .thenComparing(it -> !running.contains(it))
                                         .thenComparing(hit::contains))
                         .toList());
@@ -70,9 +82,12 @@ record Aim(LiveLab lab, Climate climate) {
      * Data are asked about even where the quorum is lost already: healing would not bring them
      * back.
      */
-    void checkQuorum(Fault fault) {
-        var running = running();
-        int quorum = lab.lab().quorum();
+    void checkQuorum(Fault fault) throws InterruptedException {
+        var nodes = running().stream().map(lab.lab()::node).toList();
+        var membership = newestMembership(nodes);
+        var running = membership.map(it -> it.runningVoters(nodes)).orElseGet(this::running);
+        int voters = membership.map(it -> it.voters().size()).orElse(lab.lab().nodes().size());
+        int quorum = Voters.quorum(voters);
         int left =
                 new Climate(
                                 Stream.concat(climate.faults().stream(), Stream.of(fault)).toList(),
@@ -81,15 +96,33 @@ record Aim(LiveLab lab, Climate climate) {
         boolean damages = fault.kind().effect() == Kind.Effect.DAMAGE;
         if (left < quorum && (damages || climate.largestParty(running) >= quorum)) {
             throw new QuorumAtStake(
-                    ("%s takes the quorum: %d of %d nodes would be"
+                    ("%s takes the quorum: %d of %d voters would be"
                                     + " left together, and it takes %d to write.%s")
                             .formatted(
                                     fault.words(),
                                     left,
-                                    lab.lab().nodes().size(),
+                                    voters,
                                     quorum,
                                     damages ? " Data may be lost for good." : ""));
         }
+    }
+
+    /** From the node that has applied most: an isolated one may have missed a change. */
+    private Optional<Membership> newestMembership(List<NodeSpec> nodes)
+            throws InterruptedException {
+        var applied =
+                InParallel.map(
+                        nodes,
+                        it ->
+                                lab.client(it)
+                                        .status()
+                                        .found()
+                                        .map(NodeStatus::appliedIndex)
+                                        .orElse(-1L));
+        return nodes.stream()
+                .sorted(Comparator.comparing(it -> -applied.get(nodes.indexOf(it))))
+                .flatMap(it -> Membership.by(lab, it).stream())
+                .findFirst();
     }
 
     private List<String> running() {

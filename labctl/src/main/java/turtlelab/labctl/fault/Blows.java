@@ -4,13 +4,17 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.InParallel;
+import turtlelab.join.hardship.LabSocket;
 import turtlelab.labctl.fault.kind.Climate;
 import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.fault.kind.Kind;
@@ -29,6 +33,9 @@ record Blows(LiveLab lab, Progress progress) {
     void strike(Fault fault) throws InterruptedException {
         var effect = fault.kind().effect();
         var nodes = fault.nodes().stream().map(lab.lab()::node).toList();
+        if (fault.kind() == Kind.POWER_LOSS) {
+            InParallel.forEach(nodes, this::dropUnsyncedWrites);
+        }
         if (effect == Kind.Effect.DEATH || effect == Kind.Effect.DAMAGE) {
             InParallel.forEach(
                     nodes, node -> lab.signal(node, Signal.KILL)); // all in the same moment
@@ -40,6 +47,13 @@ record Blows(LiveLab lab, Progress progress) {
             for (var node : nodes) {
                 new Pause(lab, node).strike();
             }
+        }
+    }
+
+    private void dropUnsyncedWrites(NodeSpec node) {
+        if (lab.signal(node, Signal.CONT)) { // a paused node could not respond
+            new NodeControlClient(lab, node).send(LabSocket.POWER_LOSS);
+            lab.signal(node, Signal.KILL);
         }
     }
 
@@ -61,9 +75,38 @@ record Blows(LiveLab lab, Progress progress) {
     }
 
     /**
-     * Resumes and starts the nodes of these faults, but for those that another fault holds down.
+     * Brings back the nodes of these faults, except those that a remaining fault keeps down.
+     *
+     * @return the faults that are not healed, each with the reason
      */
-    void revive(List<Fault> ended, Climate rest) throws InterruptedException {
+    Map<Fault, LabFailure> undo(List<Fault> ended, Climate rest) throws InterruptedException {
+        var failures = new HashMap<Fault, LabFailure>();
+        try {
+            revive(ended, rest);
+        } catch (LabFailure e) {
+            record(
+                    e,
+                    ended.stream().filter(it -> stops(it.kind()) && !damages(it.kind())).toList(),
+                    failures);
+        }
+        var damage = ended.stream().filter(it -> damages(it.kind())).toList();
+        try {
+            replace(freed(damage, rest, Blows::damages), rest);
+        } catch (LabFailure e) {
+            record(e, damage, failures);
+        }
+        return failures;
+    }
+
+    private static void record(
+            LabFailure failure, List<Fault> faults, Map<Fault, LabFailure> failures) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw failure; // they stay due, and the next caller continues
+        }
+        faults.forEach(it -> failures.put(it, failure));
+    }
+
+    private void revive(List<Fault> ended, Climate rest) throws InterruptedException {
         for (var node : freed(ended, rest, it -> it.effect() == Kind.Effect.STANDSTILL)) {
             new Pause(lab, node).heal();
         }
@@ -82,21 +125,46 @@ record Blows(LiveLab lab, Progress progress) {
     }
 
     /** One that has forgotten what it promised must not vote: it comes back as a new member. */
-    void replace(List<Fault> ended, Climate rest) throws InterruptedException {
-        new Replace(lab, progress, limit()).run(freed(ended, rest, Blows::damages));
+    private void replace(List<NodeSpec> nodes, Climate rest) throws InterruptedException {
+        for (var node : nodes) {
+            for (var other : rest.faults()) {
+                if (other.touches(node.name()) && (stops(other.kind()) || rest.cutsLinks(other))) {
+                    throw new LabFailure(
+                            LabFailure.Kind.REFUSED,
+                            "%s will be replaced when fault %d is healed"
+                                    .formatted(node.name(), other.id()));
+                }
+            }
+        }
+        new Replace(lab, progress, limit()).run(nodes);
     }
 
-    /** Whether somebody has ended it by `start` or `resume`. */
+    /** Whether the user has ended it by `start`, `resume` or, after a failed heal, `replace`. */
     boolean isUndone(Fault fault) {
+        if (fault.hasHealError()) {
+            return lab.lab().nodes().stream()
+                    .filter(it -> fault.nodes().contains(it.name()))
+                    .allMatch(this::isHealthyVoter);
+        }
         var daemons =
                 lab.lab().nodes().stream()
                         .filter(it -> fault.nodes().contains(it.name()))
                         .map(lab::process);
         return switch (fault.kind()) {
-            case KILL -> daemons.allMatch(Optional::isPresent);
+            case KILL, POWER_LOSS -> daemons.allMatch(Optional::isPresent);
             case PAUSE -> daemons.allMatch(it -> it.isPresent() && !it.get().paused());
             default -> false;
         };
+    }
+
+    private boolean isHealthyVoter(NodeSpec node) {
+        var client = lab.client(node);
+        return client.health().found().isPresent()
+                && client.status().found().filter(it -> !it.isLearner()).isPresent();
+    }
+
+    private static boolean stops(Kind kind) {
+        return kind.isDeadly() || kind == Kind.PAUSE;
     }
 
     private static boolean damages(Kind kind) {

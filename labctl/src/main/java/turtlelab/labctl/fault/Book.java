@@ -62,7 +62,7 @@ public final class Book {
     }
 
     public boolean hasOverdue() {
-        return read().faults().stream().anyMatch(it -> it.isOverAt(now()));
+        return read().faults().stream().anyMatch(it -> it.isDueAt(now()));
     }
 
     /** For who has the turn; returns the new edition. */

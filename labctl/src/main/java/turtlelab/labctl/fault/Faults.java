@@ -4,6 +4,7 @@ import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -65,7 +66,7 @@ public final class Faults {
             throws InterruptedException {
         new Means(lab).require(wish);
         try (var _ = Turn.await(lab)) {
-            end(it -> it.isOverAt(Book.now()) || blows.isUndone(it));
+            end(it -> it.isDueAt(Book.now()) || blows.isUndone(it));
             var aim = new Aim(lab, book.climate());
             int id = book.read().lastId() + 1;
             var fault = manner.apply(aim.cast(wish).fault(wish, id, Book.now()));
@@ -74,7 +75,11 @@ public final class Faults {
             }
             strike(fault);
             if (fault.kind() == Kind.RESTART) {
-                end(fault::equals);
+                requireHealed(end(fault::equals));
+            } else if (fault.until() != Fault.FOR_EVER) {
+                var timed = fault.startingAt(Book.now()); // injecting may have taken seconds
+                book.change(all -> all.map(it -> it.id() == id ? timed : it));
+                return timed;
             }
             return fault;
         }
@@ -104,14 +109,23 @@ public final class Faults {
         }
     }
 
-    /** Returns these faults when they are undone, and their nodes run again. */
+    /**
+     * Heals these faults and returns them when their nodes run again.
+     *
+     * @throws LabFailure when one of them could not be healed; it stays listed
+     */
     public List<Fault> heal(Predicate<Fault> which) throws InterruptedException {
         try (var _ = Turn.await(lab)) {
-            return end(which.or(it -> it.isOverAt(Book.now())));
+            var ended = end(which.or(it -> it.isDueAt(Book.now())));
+            requireHealed(ended.stream().filter(it -> which.test(it.fault())).toList());
+            return ended.stream()
+                    .filter(it -> it.failure().isEmpty())
+                    .map(HealResult::fault)
+                    .toList();
         }
     }
 
-    /** Heals those whose time is up. */
+    /** Heals those whose time is up. One that cannot be healed stays listed with the reason. */
     public void healOverdue() throws InterruptedException {
         heal(_ -> false);
     }
@@ -121,28 +135,55 @@ public final class Faults {
         heal(it -> own.contains(it.id()));
     }
 
-    private List<Fault> end(Predicate<Fault> which) throws InterruptedException {
-        var ended = book.read().faults().stream().filter(which).toList();
-        if (ended.isEmpty()) {
-            return ended;
-        }
-        var ids = ended.stream().map(Fault::id).toList();
-        awaitWarden(book.change(all -> all.map(it -> ids.contains(it.id()) ? it.over() : it)));
-        try {
-            blows.revive(ended, book.climate());
-            blows.replace(ended, book.climate());
-        } catch (LabFailure e) { // it names the cure, which is the user's from here
-            if (!Thread.currentThread().isInterrupted()) {
-                forget(ids);
+    private record HealResult(Fault fault, Optional<LabFailure> failure) {}
+
+    private static void requireHealed(List<HealResult> results) {
+        for (var result : results) {
+            if (result.failure().isPresent()) {
+                var cause = result.failure().get();
+                throw new LabFailure(
+                        cause.kind(),
+                        "fault %d (%s) is not healed: %s%n`labctl fault heal --all` tries again."
+                                .formatted(
+                                        result.fault().id(),
+                                        result.fault().words(),
+                                        cause.getMessage()),
+                        cause);
             }
-            throw e;
         }
-        forget(ids);
-        return ended;
     }
 
-    private void forget(List<Integer> ids) {
-        book.change(all -> all.filter(it -> !ids.contains(it.id())));
+    /** Earlier failures are tried again too, since the faults that end may have caused them. */
+    private List<HealResult> end(Predicate<Fault> which) throws InterruptedException {
+        var listed = book.read().faults();
+        if (listed.stream().noneMatch(which)) {
+            return List.of();
+        }
+        var ended = listed.stream().filter(which.or(Fault::hasHealError)).toList();
+        // Replacing a node that the user has repaired would wipe it again.
+        var open = ended.stream().filter(it -> !it.hasHealError() || !blows.isUndone(it)).toList();
+        awaitWarden(
+                book.change(
+                        all ->
+                                all.filter(it -> open.contains(it) || !ended.contains(it))
+                                        .map(it -> open.contains(it) ? it.over() : it)));
+        var failures = blows.undo(open, book.climate());
+        var results =
+                ended.stream()
+                        .map(it -> new HealResult(it, Optional.ofNullable(failures.get(it))))
+                        .toList();
+        book.change(all -> all.flatMap(it -> afterHealing(it, results).stream()));
+        return results;
+    }
+
+    private static Optional<Fault> afterHealing(Fault fault, List<HealResult> results) {
+        for (var result : results) {
+            if (result.fault().id() == fault.id()) {
+                return result.failure()
+                        .map(it -> fault.withHealError(String.valueOf(it.getMessage())));
+            }
+        }
+        return Optional.of(fault);
     }
 
     private void awaitWarden(long edition) throws InterruptedException {

@@ -8,7 +8,7 @@ import turtlelab.join.base.Deadline;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 
-/** Ends a node's daemon with SIGKILL, as a power cut would; its disk stays. */
+/** Ends a node's daemon with SIGKILL. Its files and the page cache stay. */
 public record Kill(LiveLab lab, NodeSpec node) {
 
     private static final Duration PAUSE = Duration.ofMillis(10);

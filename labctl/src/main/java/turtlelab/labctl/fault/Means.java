@@ -23,7 +23,7 @@ public record Means(LiveLab lab) {
             case SWITCH -> "the engine turtled";
             case DAMAGE -> kind == Kind.WIPE ? "every lab" : "the drivers local, netns and docker";
             case NAMES -> "`labctl dns serve` of this lab";
-            case DEATH, STANDSTILL -> "every lab";
+            case DEATH, STANDSTILL -> kind == Kind.POWER_LOSS ? "the engine turtled" : "every lab";
         };
     }
 
@@ -31,7 +31,9 @@ public record Means(LiveLab lab) {
         return switch (kind.effect()) {
             case DROP -> hasFirewall() || has(Capability.RELAY);
             case RELAY -> has(Capability.RELAY) || (kind == Kind.DELAY && has(Capability.NETEM));
-            case DEATH -> has(Capability.KILL);
+            case DEATH ->
+                    has(Capability.KILL)
+                            && (kind != Kind.POWER_LOSS || lab.lab().engine() == Engine.TURTLED);
             case STANDSTILL -> has(Capability.PAUSE);
             case SWITCH -> lab.lab().engine() == Engine.TURTLED;
             case DAMAGE ->

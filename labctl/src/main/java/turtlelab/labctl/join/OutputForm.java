@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import turtlelab.join.base.Json;
 
 /**
  * The forms in which settings are printed, each quoted so that nothing in a value can break out.
@@ -101,6 +102,6 @@ public enum OutputForm {
     private static String json(Map<String, String> values) {
         var json = JsonNodeFactory.instance.objectNode();
         values.forEach(json::put);
-        return json.toPrettyString() + "\n";
+        return Json.pretty(json) + "\n";
     }
 }

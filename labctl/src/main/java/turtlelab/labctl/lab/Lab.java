@@ -1,6 +1,5 @@
 package turtlelab.labctl.lab;
 
-import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -92,12 +91,6 @@ public record Lab(
     /** All names, for a sentence. */
     public String names() {
         return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
-    }
-
-    /** How many nodes must run for the cluster to serve, if all are voters. */
-    @JsonIgnore
-    public int quorum() {
-        return nodes.size() / 2 + 1;
     }
 
     public Lab withDriver(String other) {

@@ -19,6 +19,7 @@ public record Shelf(Path folder) {
             List.of(
                     "leader-dies",
                     "quorum-lost",
+                    "kill-all",
                     "power-cut",
                     "lost-disk",
                     "split-brain",

@@ -31,7 +31,7 @@ record Foresight(Picture picture) {
             case KILL, PAUSE, ISOLATE -> losing(name);
             case CUT -> cutting(name, said.getLast());
             case REMOVE -> removing(name);
-            case ADD -> told(QuorumGuard.addLearner(voters(), learners()), "", List.of());
+            case ADD -> adding();
             case START, RESUME -> harmless(returning(name));
             case SLOW -> harmless(slowing(name));
             case LEAD -> harmless(name + (leads(name) ? " leads already." : HANDOVER));
@@ -42,6 +42,12 @@ record Foresight(Picture picture) {
             case LESSON_RESET -> new Prospect(false, RESET, List.of());
             default -> harmless("");
         };
+    }
+
+    /** `labctl add` adds a learner and then promotes it. */
+    private Prospect adding() {
+        var learner = QuorumGuard.addLearner(voters(), learners());
+        return told(learner.allowed() ? QuorumGuard.promote(voters()) : learner, "", List.of());
     }
 
     private Prospect losing(String name) {

@@ -14,7 +14,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Sockets;
+import turtlelab.labctl.lab.room.ConnectionOwners;
 
 /**
  * The nodes' daemons as they were seen last. Asking a container or a machine is dear, and so is
@@ -27,6 +27,9 @@ final class Daemons {
     private volatile Map<NodeSpec, NodeProcess> seen = Map.of();
     private Deadline next = Deadline.in(Duration.ZERO, Clock.SYSTEM);
     private long edition;
+    private final ConnectionOwners owners =
+            new ConnectionOwners(
+                    () -> seen.values().stream().map(NodeProcess::pid).toList(), Clock.SYSTEM);
 
     void look(LiveLab lab, Book.Page page) {
         boolean areHere = !lab.driver().carriesTheDaemon();
@@ -68,8 +71,8 @@ final class Daemons {
                     .filter(it -> it.vm().equals(from.getAddress().getHostAddress()))
                     .findFirst();
         }
-        var owns = Sockets.owner(from, to);
-        return daemons.filter(it -> owns.test(it.getValue().pid()))
+        long owner = owners.find(from, to).orElse(-1L);
+        return daemons.filter(it -> it.getValue().pid() == owner)
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -1,2 +1,2 @@
-about: All nodes die in the same moment.
-at 4s: kill all, for 3s, force
+about: All nodes lose power, and their unsynced writes.
+at 4s: power-loss all, for 3s, force

@@ -22,14 +22,6 @@ class LabTest {
     }
 
     @Test
-    void aQuorumIsMoreThanHalf() {
-        assertThat(three.withNodes(1).quorum()).isEqualTo(1);
-        assertThat(three.quorum()).isEqualTo(2);
-        assertThat(three.withNodes(4).quorum()).isEqualTo(3);
-        assertThat(three.withNodes(5).quorum()).isEqualTo(3);
-    }
-
-    @Test
     void machinesMoveToAnotherNetworkAndKeepTheirLastNumbers() {
         var moved = TestLabs.threeTurtles(1).onNetwork("192.168.56");
         assertThat(moved.nodes())

@@ -76,10 +76,7 @@ final class FakeNode implements AutoCloseable {
     /** As members tell each other, before anybody leads, too. */
     private String peerList() {
         return Stream.concat(cluster.members().stream(), cluster.silentFounders().stream())
-                .map(
-                        it ->
-                                "{\"id\":%d,\"name\":\"%s\",\"peerURLs\":[\"http://%s:2380\"]}"
-                                        .formatted(cluster.id(it.local()), it.name(), it.local()))
+                .map(it -> line(V3_MEMBER.replace("ID", "id"), it.name(), it.local(), ""))
                 .collect(Collectors.joining(",", "[", "]"));
     }
 

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import turtlelab.join.quorum.Voters;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.work.Duty;
 import turtlelab.node.base.work.RarerEachTime;
@@ -89,7 +90,7 @@ final class WaitingLog {
                 .formatted(
                         1 + peers.size() - missing.size(),
                         1 + peers.size(),
-                        voters / 2 + 1,
+                        Voters.quorum(voters),
                         missing.isEmpty()
                                 ? "nobody"
                                 : missing.stream()

@@ -8,8 +8,11 @@ import java.io.InputStreamReader;
 import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.join.base.Clock;
@@ -27,6 +30,8 @@ public final class LabSwitch {
     public static final String VERB = "lab-switch";
 
     private static final Logger LOG = LoggerFactory.getLogger(LabSwitch.class);
+
+    private static final Duration KILL_TIMEOUT = Duration.ofSeconds(30);
 
     private final boolean isOn;
     private final SpoiltTime time = new SpoiltTime(Time.SYSTEM);
@@ -73,6 +78,7 @@ public final class LabSwitch {
         }
         var socket = new LabSocket(data);
         try {
+            disk.changeMetadata(() -> {}); // a power loss never undoes the bootstrap
             var server = socket.listen();
             socket.file().toFile().deleteOnExit();
             Reception.open(VERB, server, () -> question -> answer(question, lens));
@@ -85,9 +91,20 @@ public final class LabSwitch {
     }
 
     private String answer(String question, Onlooker lens) throws IOException {
+        if (question.equals(LabSocket.POWER_LOSS)) {
+            losePower();
+            return LabSocket.DONE;
+        }
         var hardship = Hardship.parse(question);
         hardship.ifPresent(this::set);
         return hardship.isPresent() ? LabSocket.DONE : lens.answer(question, labTime.isPresent());
+    }
+
+    /** The caller sends SIGKILL next. If it dies first, this process must not hang for ever. */
+    private void losePower() throws IOException {
+        CompletableFuture.delayedExecutor(KILL_TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+                .execute(() -> Runtime.getRuntime().halt(1));
+        LOG.warn("injected power loss: dropped {} unsynced writes", disk.unsynced().losePower());
     }
 
     private void set(Hardship hardship) {
@@ -107,10 +124,7 @@ public final class LabSwitch {
                                 System.out);
                 return 0;
             }
-            new LabSocket(data)
-                    .tell(
-                            Hardship.parse(line)
-                                    .orElseThrow(() -> new IOException("not understood")));
+            new LabSocket(data).tell(line);
             return 0;
         } catch (IOException e) {
             err.println(Reason.of(e));

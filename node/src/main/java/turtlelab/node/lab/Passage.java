@@ -2,15 +2,33 @@ package turtlelab.node.lab;
 
 import java.io.IOException;
 import turtlelab.node.consensus.log.LogDirectory;
+import turtlelab.node.lab.UnsyncedWriteLog.Operation;
+import turtlelab.node.lab.UnsyncedWriteLog.UndoSource;
 import turtlelab.node.storage.files.StateFolder;
 
 /** What happens to writes and syncs on their way to the real files. */
 interface Passage extends Disk {
 
-    void beforeWrite() throws IOException;
+    /** Runs a write that replaces {@code length} bytes of a file. */
+    default void write(Object file, long length, UndoSource undo, Operation write)
+            throws IOException {
+        write.run();
+    }
 
-    /** Whether the sync is to be done, once it may begin. */
-    boolean admitSync() throws IOException;
+    /** Runs or skips the fsync of a file or directory. */
+    void sync(Object file, Operation sync) throws IOException;
+
+    default void read(Operation read) throws IOException {
+        read.run();
+    }
+
+    /** Renames, deletes, truncates or closes a file. */
+    default void changeMetadata(Operation change) throws IOException {
+        change.run();
+    }
+
+    /** Fails if the disk is full. */
+    default void checkSpace() throws IOException {}
 
     @Override
     default LogDirectory forLog(LogDirectory real) {

@@ -3,15 +3,23 @@ package turtlelab.node.lab;
 import java.io.IOException;
 import turtlelab.join.base.Clock;
 import turtlelab.join.hardship.Hardship;
+import turtlelab.node.lab.UnsyncedWriteLog.Operation;
+import turtlelab.node.lab.UnsyncedWriteLog.UndoSource;
 
 /** A disk that is full, slow or failing when the lab says so, in the operating system's words. */
 final class SpoiltDisk implements Passage {
 
     private final Clock time;
+    private final UnsyncedWriteLog unsynced;
     private volatile Hardship hardship = Hardship.NONE;
 
     SpoiltDisk(Clock time) {
         this.time = time;
+        this.unsynced = new UnsyncedWriteLog(time);
+    }
+
+    UnsyncedWriteLog unsynced() {
+        return unsynced;
     }
 
     synchronized void set(Hardship next) {
@@ -20,21 +28,38 @@ final class SpoiltDisk implements Passage {
     }
 
     @Override
-    public void beforeWrite() throws IOException {
+    public void write(Object file, long length, UndoSource undo, Operation write)
+            throws IOException {
+        checkSpace();
+        unsynced.write(file, length, undo, write);
+    }
+
+    @Override
+    public void read(Operation read) throws IOException {
+        unsynced.access(read);
+    }
+
+    @Override
+    public void changeMetadata(Operation change) throws IOException {
+        unsynced.barrier(change);
+    }
+
+    @Override
+    public void checkSpace() throws IOException {
         if (hardship.full()) {
             throw new IOException("No space left on device");
         }
     }
 
     @Override
-    public boolean admitSync() throws IOException {
+    public void sync(Object file, Operation sync) throws IOException {
         if (hardship.syncMillis() > 0) {
             delaySync();
         }
         if (hardship.syncFails()) {
             throw new IOException("Input/output error");
         }
-        return true;
+        unsynced.sync(file, sync);
     }
 
     /** Reads the delay again after each change, so that healing releases a waiting sync. */

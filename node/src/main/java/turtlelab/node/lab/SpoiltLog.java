@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import turtlelab.node.consensus.log.LogDirectory;
 import turtlelab.node.consensus.log.LogFile;
+import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 
 /** The log's directory behind a {@link Passage}. */
 record SpoiltLog(LogDirectory real, Passage disk) implements LogDirectory {
@@ -16,7 +17,7 @@ record SpoiltLog(LogDirectory real, Passage disk) implements LogDirectory {
 
     @Override
     public LogFile create(String name, long size) throws IOException {
-        disk.beforeWrite();
+        disk.checkSpace();
         return new Opened(real.create(name, size), disk);
     }
 
@@ -32,19 +33,17 @@ record SpoiltLog(LogDirectory real, Passage disk) implements LogDirectory {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        real.rename(from, to);
+        disk.changeMetadata(() -> real.rename(from, to));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        real.delete(name);
+        disk.changeMetadata(() -> real.delete(name));
     }
 
     @Override
     public void sync() throws IOException {
-        if (disk.admitSync()) {
-            real.sync();
-        }
+        disk.sync(real, real::sync);
     }
 
     @Override
@@ -65,25 +64,30 @@ record SpoiltLog(LogDirectory real, Passage disk) implements LogDirectory {
 
         @Override
         public void read(long position, ByteBuffer into) throws IOException {
-            real.read(position, into);
+            disk.read(() -> real.read(position, into));
         }
 
         @Override
         public void write(long position, ByteBuffer bytes) throws IOException {
-            disk.beforeWrite();
-            real.write(position, bytes);
+            int length = bytes.remaining();
+            disk.write(
+                    real, length, () -> undo(position, length), () -> real.write(position, bytes));
+        }
+
+        private Operation undo(long position, int length) throws IOException {
+            var old = ByteBuffer.allocate(length);
+            real.read(position, old);
+            return () -> real.write(position, old.flip());
         }
 
         @Override
         public void force() throws IOException {
-            if (disk.admitSync()) {
-                real.force();
-            }
+            disk.sync(real, real::force);
         }
 
         @Override
         public void close() throws IOException {
-            real.close();
+            disk.changeMetadata(real::close);
         }
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.node.lab;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
@@ -26,19 +27,17 @@ record SpoiltState(StateFolder real, Passage disk) implements StateFolder {
 
     @Override
     public void rename(String from, String to) throws IOException {
-        real.rename(from, to);
+        disk.changeMetadata(() -> real.rename(from, to));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        real.delete(name);
+        disk.changeMetadata(() -> real.delete(name));
     }
 
     @Override
     public void sync() throws IOException {
-        if (disk.admitSync()) {
-            real.sync();
-        }
+        disk.sync(real, real::sync);
     }
 
     private record Opened(StateFile real, Passage disk) implements StateFile {
@@ -49,30 +48,41 @@ record SpoiltState(StateFolder real, Passage disk) implements StateFolder {
 
         @Override
         public void read(long position, ByteBuffer into) throws IOException {
-            real.read(position, into);
+            disk.read(() -> real.read(position, into));
         }
 
         @Override
         public void write(long position, ByteBuffer bytes) throws IOException {
-            disk.beforeWrite();
-            real.write(position, bytes);
+            int length = bytes.remaining();
+            disk.write(
+                    real, length, () -> undo(position, length), () -> real.write(position, bytes));
+        }
+
+        private Operation undo(long position, int length) throws IOException {
+            long size = real.size();
+            var old = ByteBuffer.allocate(Math.clamp(size - position, 0, length));
+            real.read(position, old);
+            return () -> {
+                real.write(position, old.flip());
+                if (position + length > size) {
+                    real.truncate(size);
+                }
+            };
         }
 
         @Override
         public void truncate(long size) throws IOException {
-            real.truncate(size);
+            disk.changeMetadata(() -> real.truncate(size));
         }
 
         @Override
         public void sync() throws IOException {
-            if (disk.admitSync()) {
-                real.sync();
-            }
+            disk.sync(real, real::sync);
         }
 
         @Override
         public void close() throws IOException {
-            real.close();
+            disk.changeMetadata(real::close);
         }
     }
 }

@@ -1,6 +1,7 @@
 package turtlelab.node.lab;
 
 import turtlelab.node.consensus.log.LogDirectory;
+import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 import turtlelab.node.storage.files.StateFolder;
 
 /** A disk for which nobody waits ({@code --unsafe-no-fsync}): no sync reaches the one below. */
@@ -22,12 +23,7 @@ public final class UnsyncedDisk implements Passage {
     }
 
     @Override
-    public void beforeWrite() {
-        // Writes pass as they are.
-    }
-
-    @Override
-    public boolean admitSync() {
-        return false;
+    public void sync(Object file, Operation sync) {
+        // Skipped: that is the purpose of the flag.
     }
 }

@@ -3,6 +3,7 @@ package turtlelab.node.member;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import turtlelab.join.quorum.Voters;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Status;
 import turtlelab.node.state.MemberTable;
@@ -47,7 +48,7 @@ final class ReconfigurationGuard {
             return Optional.empty();
         }
         var rest = voters(members).stream().filter(member -> !member.id().equals(id)).toList();
-        if (rest.isEmpty() || started(rest) < quorum(rest.size())) {
+        if (rest.isEmpty() || started(rest) < Voters.quorum(rest.size())) {
             return Optional.of(Rejection.NOT_ENOUGH_STARTED_MEMBERS);
         }
         // A member that is down is no part of the active quorum, so it is safe to remove.
@@ -67,7 +68,7 @@ final class ReconfigurationGuard {
             return Optional.of(Rejection.LEARNER_NOT_READY);
         }
         var voters = voters(members);
-        return strict && started(voters) + 1 < quorum(voters.size() + 1)
+        return strict && started(voters) + 1 < Voters.quorum(voters.size() + 1)
                 ? Optional.of(Rejection.NOT_ENOUGH_STARTED_MEMBERS)
                 : Optional.empty();
     }
@@ -78,7 +79,7 @@ final class ReconfigurationGuard {
     private static boolean enoughStartedToAdd(MemberTable members) {
         var voters = voters(members);
         var started = started(voters);
-        return (voters.size() == 1 && started == 1) || started >= quorum(voters.size() + 1);
+        return (voters.size() == 1 && started == 1) || started >= Voters.quorum(voters.size() + 1);
     }
 
     private long steadyVoters(MemberTable members) {
@@ -96,9 +97,5 @@ final class ReconfigurationGuard {
 
     private static long started(List<MemberInfo> members) {
         return members.stream().filter(MemberInfo::started).count();
-    }
-
-    private static int quorum(int voters) {
-        return voters / 2 + 1;
     }
 }

@@ -13,7 +13,12 @@ class SpoiltDiskTest {
     void healingReleasesASyncThatIsBeingDelayed() throws Exception {
         var disk = new SpoiltDisk(Clock.SYSTEM);
         disk.set(new Hardship(false, false, 86_400_000, 0, 1));
-        var sync = new FutureTask<>(disk::admitSync);
+        var sync =
+                new FutureTask<>(
+                        () -> {
+                            disk.sync("file", () -> {});
+                            return true;
+                        });
         var thread = Thread.ofPlatform().daemon().name("sync").start(sync);
         eventually(() -> thread.getState() == Thread.State.TIMED_WAITING);
 

@@ -16,6 +16,7 @@ import turtlelab.ctl.wire.SrvRecords;
 import turtlelab.ctl.wire.Wire;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.SocketUrl;
+import turtlelab.join.base.UrlAuthority;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.join.tls.UnusableFile;
@@ -96,7 +97,7 @@ record V2Settings(Flags flags) {
         var url = text.contains("://") ? text : "http://" + text;
         try {
             var uri = new URI(url);
-            if (uri.getHost() == null) {
+            if (UrlAuthority.of(uri).host().isEmpty()) {
                 throw new CtlFailure(1, "endpoint \"%s\" names no host".formatted(text));
             }
             if (!"http".equals(uri.getScheme()) && !Tls.isWantedBy(url)) {

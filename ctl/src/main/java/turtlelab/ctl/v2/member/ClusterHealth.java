@@ -19,6 +19,7 @@ import turtlelab.ctl.wire.Reply;
 import turtlelab.ctl.wire.Request;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.InParallel;
+import turtlelab.join.quorum.Voters;
 
 /**
  * {@code cluster-health}: asks every member how it is, all at once, and tells what that makes of
@@ -88,7 +89,7 @@ public final class ClusterHealth {
         var learners = learners();
         var voters = findings.stream().filter(it -> !learners.contains(it.member().id())).toList();
         long healthy = voters.stream().filter(Finding::isHealthy).count();
-        long spare = healthy - (voters.size() / 2 + 1);
+        long spare = healthy - Voters.quorum(voters.size());
         if (isVerbose) {
             out.println(sums(healthy, voters.size(), spare));
         }

@@ -9,6 +9,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.join.base.Json;
 import turtlelab.join.text.Printable;
 import turtlelab.join.tls.Holder;
 import turtlelab.labctl.cert.Inspection;
@@ -85,6 +86,6 @@ final class CertsShowCommand implements Callable<Integer> {
                                 holder.hosts().forEach(one.putArray("hosts")::add);
                             });
         }
-        return all.toPrettyString();
+        return Json.pretty(all);
     }
 }

@@ -5,6 +5,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.join.base.Json;
 import turtlelab.join.registry.Listing;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.ThisRun;
@@ -55,6 +56,6 @@ final class ShowCommand implements Callable<Integer> {
                     .put("value", entry.value())
                     .put("createdIndex", entry.createdIndex());
         }
-        return json.toPrettyString();
+        return Json.pretty(json);
     }
 }

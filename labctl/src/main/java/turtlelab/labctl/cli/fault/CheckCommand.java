@@ -18,6 +18,8 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import turtlelab.drivers.exec.CtrlC;
+import turtlelab.join.base.Json;
 import turtlelab.judge.history.HistoryFile;
 import turtlelab.judge.report.HtmlReport;
 import turtlelab.judge.report.JsonReport;
@@ -90,14 +92,23 @@ public final class CheckCommand implements Callable<Integer> {
                         : Path.of(
                                 "check-%tF-%<tH%<tM%<tS.jsonl"
                                         .formatted(LocalDateTime.now(ZoneId.systemDefault())));
-        recording.record(options, here(file));
-        return judge(
-                file,
-                Optional.of(
-                        html != null
-                                ? html
-                                : Path.of(
-                                        file.toString().replaceFirst("\\.jsonl$", "") + ".html")));
+        var err = options.session().streams().err();
+        try (var _ =
+                CtrlC.interruptsThisThread(
+                        () ->
+                                err.println(
+                                        "labctl: broken off; healing, then checking the"
+                                                + " history"))) {
+            recording.record(options, here(file));
+            return judge(
+                    file,
+                    Optional.of(
+                            html != null
+                                    ? html
+                                    : Path.of(
+                                            file.toString().replaceFirst("\\.jsonl$", "")
+                                                    + ".html")));
+        }
     }
 
     private int judgeAgain(Path file) throws IOException {
@@ -122,10 +133,7 @@ public final class CheckCommand implements Callable<Integer> {
         var verdict = Judge.verdictOn(new HistoryFile(here(file)));
         if (json) {
             streams.out()
-                    .println(
-                            JsonReport.of(verdict)
-                                    .put("history", file.toString())
-                                    .toPrettyString());
+                    .println(Json.pretty(JsonReport.of(verdict).put("history", file.toString())));
         } else {
             TextReport.of(verdict, options.session().terminal().width())
                     .forEach(streams.out()::println);

@@ -13,6 +13,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.PrintedFaults;
@@ -111,7 +112,7 @@ final class FaultAddCommand implements Callable<Integer> {
         streams.out()
                 .println(
                         json
-                                ? PrintedFaults.json(fault).toPrettyString()
+                                ? Json.pretty(PrintedFaults.json(fault))
                                 : PrintedFaults.line(fault, fault.since()));
         if (fault.kind().effect() == Kind.Effect.NAMES) {
             streams.err()

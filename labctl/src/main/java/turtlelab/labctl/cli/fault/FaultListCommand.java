@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.PrintedFaults;
@@ -54,7 +55,7 @@ final class FaultListCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var lines = kinds ? kinds() : scripts ? scripts() : inForce();
-        (json ? List.of(all.toPrettyString()) : lines)
+        (json ? List.of(Json.pretty(all)) : lines)
                 .forEach(options.session().streams().out()::println);
         return ExitCodes.OK;
     }

@@ -10,7 +10,6 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.CtrlC;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.judge.history.HistoryWriter;
 import turtlelab.judge.load.Plan;
@@ -85,7 +84,7 @@ final class RecordOptions {
                             + " eight without pre-vote).")
     private @Nullable String recovery;
 
-    /** Leaves a whole history in a new file; after Ctrl-C, one that is cut off. */
+    /** Writes a complete history to a new file. An interrupt ends the load early. */
     void record(LabOptions lab, Path file) throws IOException, InterruptedException {
         var subject = subject(lab);
         subject.lab().ifPresent(it -> it.lodge().requireFullSpeed("a check would prove nothing"));
@@ -93,8 +92,7 @@ final class RecordOptions {
         var plan = plan(subject, script);
         var err = lab.session().streams().err();
         var time = lab.session().surroundings().time();
-        try (var _ = CtrlC.interruptsThisThread(() -> err.println("labctl: broken off; healing"));
-                var history = new HistoryWriter(file);
+        try (var history = new HistoryWriter(file);
                 var recording =
                         new Recording(
                                 subject.connect(
@@ -106,14 +104,19 @@ final class RecordOptions {
             err.println(plan.title() + " Recording.");
             recording.begin(plan);
             var trial = new Trial(recording, time, err::println);
-            if (subject.lab().isPresent()) {
-                trial.play(
-                        subject.lab().get(),
-                        script,
-                        new Trial.Terms(how.length(faults), plan.recovery(), how.force()));
-            } else {
-                trial.goOnFor(how.length(faults).orElseThrow());
+            try {
+                if (subject.lab().isPresent()) {
+                    trial.play(
+                            subject.lab().get(),
+                            script,
+                            new Trial.Terms(how.length(faults), plan.recovery(), how.force()));
+                } else {
+                    trial.goOnFor(how.length(faults).orElseThrow());
+                }
+            } catch (InterruptedException _) {
+                recording.brokenOff("interrupted by the user");
             }
+            var _ = Thread.interrupted(); // healing may have left it set
             err.println("Waiting until every member has everything.");
             recording.end();
         } catch (Recording.CannotBegin e) {

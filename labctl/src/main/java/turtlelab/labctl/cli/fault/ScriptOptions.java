@@ -8,6 +8,7 @@ import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.fault.Means;
+import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.script.RandomScript;
 import turtlelab.labctl.script.Script;
 import turtlelab.labctl.script.Shelf;
@@ -52,6 +53,13 @@ final class ScriptOptions {
     /** One that the raised lab can play. */
     Script script(String name, LabOptions lab) {
         var means = new Means(lab.raised());
+        if (name.equals("power-cut") && !means.allow(Kind.POWER_LOSS)) {
+            lab.session()
+                    .streams()
+                    .err()
+                    .println("Only turtled can drop unsynced writes: running kill-all instead.");
+            return script("kill-all", lab);
+        }
         var script =
                 name.equals(RandomScript.NAME)
                         ? random(means).script()

@@ -6,6 +6,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.incident.Account;
 import turtlelab.classroom.incident.Report;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 
@@ -45,10 +46,7 @@ final class IncidentFinishCommand implements Callable<Integer> {
         }
         pager.print(
                 json
-                        ? new Report(duty.account())
-                                .json()
-                                .put("unmet", unmet.get())
-                                .toPrettyString()
+                        ? Json.pretty(new Report(duty.account()).json().put("unmet", unmet.get()))
                         : unmet.get());
         return ExitCodes.CHECK_FAILED;
     }

@@ -7,6 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.incident.Catalogue;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.ThisRun;
 import turtlelab.labctl.render.Table;
@@ -34,7 +35,7 @@ final class IncidentListCommand implements Callable<Integer> {
                     .put("parSeconds", incident.par().millis() / 1000)
                     .put("parSteps", incident.par().steps());
         }
-        (json ? List.of(all.toPrettyString()) : table.lines(run.session().terminal().width()))
+        (json ? List.of(Json.pretty(all)) : table.lines(run.session().terminal().width()))
                 .forEach(run::print);
         return ExitCodes.OK;
     }

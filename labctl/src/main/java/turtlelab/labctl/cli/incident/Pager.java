@@ -5,6 +5,7 @@ import turtlelab.classroom.incident.Account;
 import turtlelab.classroom.incident.Catalogue;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.classroom.incident.Report;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.fault.kind.Misspoken;
@@ -43,7 +44,7 @@ record Pager(LabOptions options, boolean json) {
         if (json) {
             var told = report.json();
             gauges.forEach(told.putArray("shop")::add);
-            print(told.toPrettyString());
+            print(Json.pretty(told));
         } else {
             report.pager(gauges, width()).forEach(this::print);
             print("");
@@ -53,8 +54,7 @@ record Pager(LabOptions options, boolean json) {
 
     void debrief(Account account) {
         var report = new Report(account);
-        (json ? List.of(report.json().toPrettyString()) : report.debrief(width()))
-                .forEach(this::print);
+        (json ? List.of(Json.pretty(report.json())) : report.debrief(width())).forEach(this::print);
     }
 
     int width() {

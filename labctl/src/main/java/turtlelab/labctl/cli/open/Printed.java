@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.join.base.Json;
 import turtlelab.join.motion.Pace;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.fault.Faults;
@@ -113,7 +114,7 @@ public final class Printed {
                     .filter(it -> it.touches(report.node().name()))
                     .forEach(it -> json.withArray("faults").add(it.words()));
         }
-        return nodes.toPrettyString();
+        return Json.pretty(nodes);
     }
 
     private static void fill(

@@ -48,6 +48,9 @@ public final class PrintedFaults {
         if (fault.until() != Fault.FOR_EVER) {
             json.put("millisLeft", Math.max(0, fault.until() - Book.now()));
         }
+        if (fault.hasHealError()) {
+            json.put("healError", fault.healError());
+        }
         fault.nodes().forEach(json.putArray("nodes")::add);
         var links = json.putArray("links");
         fault.links().forEach(it -> links.addObject().put("from", it.from()).put("to", it.to()));

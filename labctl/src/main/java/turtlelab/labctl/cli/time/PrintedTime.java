@@ -3,6 +3,7 @@ package turtlelab.labctl.cli.time;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.ArrayList;
 import java.util.List;
+import turtlelab.join.base.Json;
 import turtlelab.join.motion.Pace;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.motion.PaceWords;
@@ -79,6 +80,6 @@ record PrintedTime(LiveLab lab, Pace pace, List<String> happened, List<Passing> 
                     .put("index", message.index())
                     .put("entries", message.entries());
         }
-        return json.toPrettyString();
+        return Json.pretty(json);
     }
 }

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.join.base.InParallel;
+import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.ThisRun;
 import turtlelab.labctl.client.Answer;
@@ -112,6 +113,6 @@ public final class LabsCommand implements Callable<Integer> {
             card.endpoints().forEach(lab.putArray("endpoints")::add);
             row.healthy().ifPresent(it -> lab.put("healthy", it));
         }
-        return labs.toPrettyString();
+        return Json.pretty(labs);
     }
 }

@@ -2,6 +2,7 @@ package turtlelab.labctl.fault.kind;
 
 import java.util.List;
 import java.util.stream.Stream;
+import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.relay.Link;
 
 /**
@@ -127,6 +128,6 @@ public record Cast(List<String> nodes) {
     /** Each keeps as few neighbours as make a majority with it. */
     private boolean isAcrossTheRing(Link link) {
         int apart = Math.abs(nodes.indexOf(link.from()) - nodes.indexOf(link.to()));
-        return Math.min(apart, nodes.size() - apart) > (nodes.size() / 2 + 1) / 2;
+        return Math.min(apart, nodes.size() - apart) > Voters.quorum(nodes.size()) / 2;
     }
 }

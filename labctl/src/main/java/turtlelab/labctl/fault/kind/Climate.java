@@ -90,13 +90,18 @@ public record Climate(List<Fault> faults, long now) {
                 .orElse(0);
     }
 
+    /** Whether the fault cuts its links, always or periodically. */
+    public boolean cutsLinks(Fault fault) {
+        return fault.kind().isOfLinks() && (fault.kind() == Kind.FLAP || weatherOf(fault).cut());
+    }
+
     /** The most of these running nodes that one of them can gather, at the worst moment. */
     public int largestParty(Collection<String> running) {
         var out = nodes(kind -> kind.isDeadly() || kind == Kind.PAUSE);
         var able = running.stream().filter(it -> !out.contains(it) && hunger(it) < 1).toList();
         var cut =
                 faults.stream()
-                        .filter(it -> it.kind() == Kind.FLAP || weatherOf(it).cut())
+                        .filter(this::cutsLinks)
                         .flatMap(it -> it.links().stream())
                         .flatMap(it -> Stream.of(it, it.back()))
                         .collect(Collectors.toSet());

@@ -1,6 +1,8 @@
 package turtlelab.labctl.fault.kind;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonSetter;
+import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
 import turtlelab.labctl.relay.Link;
 
@@ -10,6 +12,7 @@ import turtlelab.labctl.relay.Link;
  *
  * @param words what it is, for people
  * @param hidden whether it is the secret of an incident: no list shows it
+ * @param healError why it has not been healed although that was due; else empty
  */
 public record Fault(
         int id,
@@ -20,7 +23,9 @@ public record Fault(
         Dose dose,
         long since,
         long until,
-        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
+                String healError) {
 
     public static final long FOR_EVER = Long.MAX_VALUE;
 
@@ -41,12 +46,12 @@ public record Fault(
             Dose dose,
             long since,
             long until) {
-        this(id, kind, words, nodes, links, dose, since, until, false);
+        this(id, kind, words, nodes, links, dose, since, until, false, "");
     }
 
     /** The same as a secret. */
     public Fault hide() {
-        return new Fault(id, kind, words, nodes, links, dose, since, until, true);
+        return new Fault(id, kind, words, nodes, links, dose, since, until, true, healError);
     }
 
     /** Whether it is a fault of this node, or of this node's links and no others. */
@@ -61,7 +66,27 @@ public record Fault(
 
     /** The same, with its time up whatever a clock says. */
     public Fault over() {
-        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden);
+        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, "");
+    }
+
+    /** The same after an attempt to heal it has failed or had to be put off. */
+    public Fault withHealError(String error) {
+        return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, error);
+    }
+
+    public boolean hasHealError() {
+        return !healError.isEmpty();
+    }
+
+    /** Whether its time is up and healing has not been attempted. */
+    public boolean isDueAt(long now) {
+        return isOverAt(now) && !hasHealError();
+    }
+
+    /** The same timed fault, with its duration counted from this moment. */
+    public Fault startingAt(long now) {
+        return new Fault(
+                id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
     }
 
     /** The number of the beat of its rhythm, from 0. */
@@ -75,6 +100,9 @@ public record Fault(
 
     /** How long it has yet, for people. */
     public String left(long now) {
+        if (hasHealError()) {
+            return "not healed: " + healError.lines().findFirst().orElseThrow();
+        }
         if (until == FOR_EVER) {
             return "until healed";
         }

@@ -15,6 +15,7 @@ public enum Kind {
     BANDWIDTH(Effect.RELAY, Measure.RATE, "WHO 64k", "so many bytes a second"),
     RESET(Effect.RELAY, Measure.NONE, "WHO", "connections end again and again"),
     KILL(Effect.DEATH, Measure.NONE, "WHO", "SIGKILL"),
+    POWER_LOSS(Effect.DEATH, Measure.NONE, "WHO", "SIGKILL; unsynced writes are lost"),
     RESTART(Effect.DEATH, Measure.NONE, "WHO", "SIGKILL, and a start at once"),
     PAUSE(Effect.STANDSTILL, Measure.NONE, "WHO", "SIGSTOP"),
     STARVE(Effect.STANDSTILL, Measure.SHARE, "WHO 90%", "paused for so much of the time"),

@@ -9,11 +9,11 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.quorum.QuorumGuard;
 import turtlelab.join.quorum.Verdict;
-import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeNumbers;
 import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.look.Membership;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
@@ -73,9 +73,18 @@ public final class Add {
         var look = Look.settled(lab);
         var node = NodeNumbers.named(name, nodes);
         new Room(lab).check(List.of(node));
-        var client = lab.client(look.leader().map(NodeReport::node).orElse(nodes.getFirst()));
+        var witness =
+                look.leader()
+                        .map(NodeReport::node)
+                        .orElseThrow(
+                                () ->
+                                        new LabFailure(
+                                                LabFailure.Kind.REFUSED,
+                                                "the cluster has no leader, so no member can be"
+                                                        + " added: see `labctl status`"));
+        var client = lab.client(witness);
         var joining = new Joining(lab, client, manner.learner());
-        check(client, look, expect(client.members()));
+        check(look, Membership.require(lab, witness));
         var cluster = joining.cluster(node);
         var member = joining.add(node);
         progress.stage(name, manner.learner() ? "learner added" : "member added");
@@ -119,14 +128,17 @@ public final class Add {
     }
 
     /** Asks the guard; and etcd refuses on its own while any member is down. */
-    private void check(NodeClient client, Look look, List<Member> members) {
-        var started = (int) members.stream().filter(Member::isStarted).count();
-        var healthy = (int) look.reports().stream().filter(NodeReport::isHealthy).count();
+    private void check(Look look, Membership membership) {
         var voters =
-                new Voters(started, members.size() - started, Math.min(healthy, members.size()));
+                membership.count(
+                        look.reports().stream()
+                                .filter(NodeReport::isHealthy)
+                                .map(NodeReport::node)
+                                .toList());
         var verdict =
                 manner.learner()
-                        ? QuorumGuard.addLearner(voters, expect(client.learners()).size())
+                        ? QuorumGuard.addLearner(
+                                voters, membership.members().size() - voters.count())
                         : QuorumGuard.addVoter(voters);
         switch (verdict) {
             case Verdict.Refused(var sums, var cure) ->

@@ -1,18 +1,15 @@
 package turtlelab.labctl.lab.action;
 
-import static turtlelab.labctl.lab.action.Joining.expect;
-
 import java.time.Duration;
 import java.util.List;
-import turtlelab.ctl.client.Member;
 import turtlelab.drivers.api.MachineLost;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.quorum.QuorumGuard;
 import turtlelab.join.quorum.Verdict;
-import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.look.Membership;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
@@ -113,16 +110,12 @@ public final class Replace {
     /** The member goes, and with it what the cluster knows against its data. */
     private void remove(Joining joining, Look look, NodeSpec node) throws InterruptedException {
         var client = joining.client();
-        var members = expect(client.members());
-        var learners = expect(client.learners()).stream().map(Member::id).toList();
+        var membership = Membership.require(lab, witness(look, node));
         var own = joining.member(lab.urls(node).peer());
         if (own.isPresent()) {
             var member = own.get();
-            if (!learners.contains(member.id())) {
-                check(
-                        look,
-                        node,
-                        members.stream().filter(it -> !learners.contains(it.id())).toList());
+            if (membership.isVoter(node)) {
+                check(look, node, membership);
             }
             joining.remove(member);
             progress.stage(node.name(), "no member any more");
@@ -131,15 +124,13 @@ public final class Replace {
         client.disarmCorrupt(NOBODY);
     }
 
-    private void check(Look look, NodeSpec node, List<Member> voters) {
+    private void check(Look look, NodeSpec node, Membership membership) {
         var up =
                 look.reports().stream()
                         .filter(NodeReport::takesPart)
                         .map(NodeReport::node)
                         .toList();
-        var started = (int) voters.stream().filter(Member::isStarted).count();
-        var now = new Voters(started, voters.size() - started, Math.min(up.size(), voters.size()));
-        if (QuorumGuard.remove(now, up.contains(node))
+        if (QuorumGuard.remove(membership.count(up), up.contains(node))
                 instanceof Verdict.Refused(var sums, var cure)) {
             throw new LabFailure(
                     LabFailure.Kind.REFUSED,

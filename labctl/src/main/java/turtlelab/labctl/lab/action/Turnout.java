@@ -27,7 +27,7 @@ record Turnout(LiveLab lab, Progress progress) {
      */
     boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running)
             throws InterruptedException {
-        if (running.size() >= lab.lab().quorum()) {
+        if (running.size() == lab.lab().nodes().size()) {
             return true;
         }
         var shortage =

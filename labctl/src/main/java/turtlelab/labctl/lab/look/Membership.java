@@ -3,11 +3,16 @@ package turtlelab.labctl.lab.look;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.cluster.Member;
 import turtlelab.join.cluster.PeerPort;
+import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.cert.Bearer;
+import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -30,6 +35,19 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
                 .members()
                 .filter(members -> !members.isEmpty())
                 .map(members -> new Membership(lab, witness, members));
+    }
+
+    /** From the client API of a voter; throws {@link LabFailure} when that fails. */
+    public static Membership require(LiveLab lab, NodeSpec witness) {
+        return switch (lab.client(witness)
+                .call(
+                        "/v3/cluster/member/list",
+                        Map.of(),
+                        it -> PeerPort.read(it.path("members"), "ID"))) {
+            case Answer.Given<List<Member>>(var members) -> new Membership(lab, witness, members);
+            case Answer.Missing<List<Member>>(var why) ->
+                    throw new LabFailure(LabFailure.Kind.UNAVAILABLE, why);
+        };
     }
 
     private static PeerPort port(LiveLab lab, NodeSpec node) {
@@ -73,18 +91,42 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
      * @param running nodes of the lab; of members that are none it is asked whether they run
      */
     public Optional<String> shortage(List<NodeSpec> running) {
-        var voters = members.stream().filter(member -> !member.learner()).toList();
-        long up = voters.stream().filter(it -> isAmong(it, running) || answers(it)).count();
-        return shortage(up, voters.size());
+        return shortage(runningVoters(running).size(), voters().size());
+    }
+
+    public List<Member> voters() {
+        return members.stream().filter(member -> !member.learner()).toList();
+    }
+
+    public boolean isVoter(NodeSpec node) {
+        return voters().stream().anyMatch(member -> is(member, node));
+    }
+
+    /**
+     * The names of the voters among these nodes, and the IDs of responding voters outside the lab.
+     */
+    public List<String> runningVoters(List<NodeSpec> running) {
+        var outside =
+                voters().stream()
+                        .filter(it -> !isAmong(it, lab.lab().nodes()) && answers(it))
+                        .map(it -> Long.toHexString(it.id()));
+        return Stream.concat(running.stream().filter(this::isVoter).map(NodeSpec::name), outside)
+                .toList();
+    }
+
+    /** The input of the quorum guard, given the lab's healthy nodes. */
+    public Voters count(List<NodeSpec> healthy) {
+        int started = (int) voters().stream().filter(it -> !it.name().isEmpty()).count();
+        return new Voters(started, voters().size() - started, runningVoters(healthy).size());
     }
 
     /** The same for so many that run, of so many that have a vote. */
     public static Optional<String> shortage(long up, int voters) {
-        return up > voters / 2
+        return up >= Voters.quorum(voters)
                 ? Optional.empty()
                 : Optional.of(
                         "%d of %d members run; a quorum needs %d"
-                                .formatted(up, voters, voters / 2 + 1));
+                                .formatted(up, voters, Voters.quorum(voters)));
     }
 
     private boolean isAmong(Member member, List<NodeSpec> nodes) {

@@ -7,8 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The TCP sockets of this machine, and who has them (proc(5)). */
@@ -16,10 +16,8 @@ public final class Sockets {
 
     private static final List<Path> TABLES =
             List.of(Path.of("/proc/net/tcp"), Path.of("/proc/net/tcp6"));
+    private static final Pattern SPACES = Pattern.compile(" +");
     private static final int FIELDS = 10;
-
-    /** A table that changes while it is read may skip a line. */
-    private static final int READINGS = 3;
 
     private Sockets() {}
 
@@ -27,19 +25,29 @@ public final class Sockets {
     record Row(String local, String remote, String state, String user, String inode) {
 
         boolean isHeldBy(long pid) {
-            try (var files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
-                return files.anyMatch(this::isBehind);
-            } catch (IOException | UncheckedIOException _) { // another user's, or gone
-                return false;
-            }
+            return filesOf(pid).contains(file());
         }
 
-        private boolean isBehind(Path file) {
-            try {
-                return Files.readSymbolicLink(file).toString().equals("socket:[" + inode + "]");
-            } catch (IOException _) { // closed while we looked
-                return false;
-            }
+        /** The target of the links to this socket in {@code /proc/PID/fd}. */
+        String file() {
+            return "socket:[" + inode + "]";
+        }
+    }
+
+    /** The targets of a process's file descriptors. */
+    static List<String> filesOf(long pid) {
+        try (var files = Files.list(Path.of("/proc/" + pid + "/fd"))) {
+            return files.map(Sockets::target).toList();
+        } catch (IOException | UncheckedIOException _) { // another user's, or gone
+            return List.of();
+        }
+    }
+
+    private static String target(Path descriptor) {
+        try {
+            return Files.readSymbolicLink(descriptor).toString();
+        } catch (IOException _) { // closed meanwhile
+            return "";
         }
     }
 
@@ -47,44 +55,23 @@ public final class Sockets {
         return Files.exists(TABLES.getFirst());
     }
 
-    /** Tells by its pid the process that has made this connection. */
-    public static LongPredicate owner(InetSocketAddress from, InetSocketAddress to) {
-        if (!areListed()) {
-            return Lsof.pids(from, "ESTABLISHED")::contains;
-        }
-        var local = written(from);
-        var remote = written(to);
-        var row =
-                Stream.generate(
-                                () ->
-                                        find(
-                                                it ->
-                                                        it.local().endsWith(local)
-                                                                && it.remote().endsWith(remote)))
-                        .limit(READINGS)
-                        .flatMap(Optional::stream)
-                        .findFirst();
-        return pid -> row.isPresent() && row.get().isHeldBy(pid);
-    }
-
     static Optional<Row> find(Predicate<Row> wanted) {
-        return TABLES.stream().flatMap(it -> findIn(it, wanted).stream()).findFirst();
+        return rows().filter(wanted).findFirst();
     }
 
-    private static Optional<Row> findIn(Path table, Predicate<Row> wanted) {
+    static Stream<Row> rows() {
+        return TABLES.stream().flatMap(it -> rowsOf(it).stream());
+    }
+
+    private static List<Row> rowsOf(Path table) {
         try (var lines = Files.lines(table)) {
             return lines.skip(1)
-                    .map(
-                            line ->
-                                    Stream.of(line.split(" ", -1))
-                                            .filter(it -> !it.isEmpty())
-                                            .toList())
-                    .filter(it -> it.size() >= FIELDS)
-                    .map(it -> new Row(it.get(1), it.get(2), it.get(3), it.get(7), it.get(9)))
-                    .filter(wanted)
-                    .findFirst();
+                    .map(line -> SPACES.split(line.strip(), FIELDS + 1))
+                    .filter(it -> it.length >= FIELDS)
+                    .map(it -> new Row(it[1], it[2], it[3], it[7], it[9]))
+                    .toList();
         } catch (IOException | UncheckedIOException _) {
-            return Optional.empty();
+            return List.of();
         }
     }
 

@@ -113,4 +113,61 @@ class FaultCommandTest {
                 .as(healing.err())
                 .containsSubsequence("remove member turtle3", "launch turtle2", "launch turtle3");
     }
+
+    @Test
+    void aFailedHealStaysListedUntilARetrySucceeds() {
+        labctl("fault add kill turtle2");
+        driver.dying.add("turtle2");
+
+        assertThat(labctl("fault heal --all").exitCode()).isNotZero();
+        assertThat(labctl("fault list").out()).contains("fault 1: kill turtle2, not healed: ");
+        assertThat(labctl("fault list --json").out()).contains("healError");
+        assertThat(labctl("fault heal --all").exitCode()).isNotZero();
+
+        driver.dying.clear();
+        assertThat(labctl("fault heal --all").exitCode()).isZero();
+        assertThat(driver.running()).hasSize(3);
+    }
+
+    @Test
+    void aReplacementWaitsForTheOtherFaultsOfItsNode() {
+        labctl("fault add wipe turtle2");
+        labctl("fault add kill turtle2");
+
+        assertThat(labctl("fault heal 1").err()).contains("when fault 2 is healed");
+        assertThat(driver.acts).doesNotContain("remove member turtle2");
+
+        assertThat(labctl("fault heal 2").out()).contains("1 is healed", "2 is healed");
+        assertThat(driver.acts).containsSubsequence("remove member turtle2", "launch turtle2");
+    }
+
+    @Test
+    void aNodeThatTheUserHasRepairedIsNotWipedAgain() {
+        labctl("fault add wipe turtle2");
+        driver.dying.add("turtle2");
+        labctl("fault heal --all");
+        driver.dying.clear();
+        labctl("replace turtle2");
+        driver.acts.clear();
+
+        assertThat(labctl("fault list").out()).contains("No fault");
+        assertThat(labctl("fault heal --all").exitCode()).isZero();
+        assertThat(driver.acts).doesNotContain("remove member turtle2");
+    }
+
+    @Test
+    void aLearnerDoesNotCountTowardsTheQuorum() {
+        driver.learners.add(driver.members().getLast().local());
+
+        assertThat(labctl("fault add wipe turtle2").err()).contains("1 of 2 voters");
+    }
+
+    @Test
+    void aRemovedMemberDoesNotRaiseTheQuorum() {
+        assertThat(labctl("add turtle4").exitCode()).isZero();
+        labctl("kill turtle4");
+        driver.outcasts.add("turtle4");
+
+        assertThat(labctl("fault add pause follower").out()).contains("pause turtle2");
+    }
 }

@@ -1,0 +1,125 @@
+package turtlelab.features;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import turtlelab.drivers.api.Tools;
+import turtlelab.features.stage.CommandLineLab;
+import turtlelab.join.base.Thorough;
+import turtlelab.labctl.client.NodeClient;
+import turtlelab.labctl.fault.kind.Kind;
+
+/** Faults on whole clusters, through the command line. */
+class ClusterFaultsIT {
+    private CommandLineLab lab;
+
+    @BeforeEach
+    void create(@TempDir Path folder) throws IOException {
+        Thorough.only("a cluster for each case");
+        lab = new CommandLineLab(folder, "127.0.90");
+    }
+
+    @AfterEach
+    void remove() throws Exception {
+        if (lab != null) {
+            lab.close();
+        }
+    }
+
+    @Test
+    void aPowerLossLosesNoAcknowledgedWrite() throws Exception {
+        lab.succeed("up");
+
+        assertThat(lab.succeed("check --faults power-cut --recovery 6s"))
+                .contains("power-loss all", "Verdict: kept");
+    }
+
+    @Test
+    void withoutFsyncAPowerLossLosesWritesButSigkillDoesNot() throws Exception {
+        lab.succeed("up --set unsafe-no-fsync=true");
+        lab.succeed("ctl put colour red");
+        lab.succeed("fault add restart all --force");
+        assertThat(lab.succeed("ctl get colour")).contains("red");
+
+        var check = lab.run("check --faults power-cut");
+
+        assertThat(check.exitCode()).as(check.output()).isEqualTo(7);
+        assertThat(check.output()).containsPattern("(?i)broken +.*acknowledged");
+    }
+
+    @Test
+    void anInterruptedCheckHealsAndGivesAVerdict() throws Exception {
+        lab.succeed("up");
+        var check = lab.start("check --faults leader-dies --for 5m --history h.jsonl");
+        lab.await(() -> lab.output().contains("kill turtle"));
+
+        check.destroy();
+
+        assertThat(lab.finish(check).output()).contains("healed: kill", "Verdict: nothing proved");
+        assertThat(lab.run("check h.jsonl").exitCode()).isEqualTo(8);
+    }
+
+    @Test
+    void sixEtcdNodesElectALeaderWhileTheSeventhIsIsolated() throws Exception {
+        assumeTrue(Tools.lacking(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
+        lab.succeed("up --nodes 7 --engine etcd");
+        var first = lab.succeed("fault add isolate leader").replaceAll("(?s).*(turtle\\d).*", "$1");
+
+        var node = first.equals("turtle1") ? "3" : "2";
+        lab.await(() -> isHealthy("http://127.0.90." + node + ":2379"));
+        assertThat(lab.succeed("fault add pause leader")).doesNotContain(first);
+    }
+
+    private static boolean isHealthy(String url) {
+        try (var http = NodeClient.transport()) {
+            return new NodeClient(http, url, Duration.ofSeconds(2)).health().found().isPresent();
+        }
+    }
+
+    /** {@code -Dpairs.seed} and {@code -Dpairs.count} choose other pairs. */
+    @Test
+    void afterAnyPairOfFaultsIsHealedAllVotersAreHealthy() throws Exception {
+        lab.succeed("up");
+        healPair("isolate turtle1", "wipe turtle1 --for 100ms");
+        var random = new SplittableRandom(Long.getLong("pairs.seed", 44));
+        for (int i = 0; i < Integer.getInteger("pairs.count", 8); i++) {
+            healPair(randomFault(random), randomFault(random));
+        }
+    }
+
+    private void healPair(String first, String second) throws Exception {
+        System.out.println("fault pair: " + first + "; " + second);
+        lab.succeed("fault add " + first);
+        var added = lab.run("fault add " + second);
+        if (added.exitCode() != 0) {
+            assertThat(added.output()).contains("takes the quorum");
+        }
+
+        lab.succeed("fault heal --all");
+
+        for (var host : List.of("2", "3", "4")) {
+            lab.await(() -> isHealthy("http://127.0.90." + host + ":2379"));
+        }
+        assertThat(lab.succeed("ctl member list").lines())
+                .hasSize(3)
+                .allMatch(it -> it.matches(".*, started, turtle[123], .*, false"));
+        assertThat(lab.succeed("fault list")).contains("No fault");
+    }
+
+    private static String randomFault(SplittableRandom random) {
+        var kinds = Stream.of(Kind.values()).filter(it -> it.usage().contains("WHO")).toList();
+        var kind = kinds.get(random.nextInt(kinds.size()));
+        var length = kind != Kind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
+        return kind + " turtle" + random.nextInt(1, 3) + length;
+    }
+}
