@@ -37,7 +37,6 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-20T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
-    <java25>${java.home}/bin/java</java25>
 
     <!-- These versions were resolved and run together; Central's mirrors lack some of the others. -->
     <archunit.version>1.4.1</archunit.version>
@@ -65,11 +64,6 @@
     <slf4j.version>2.0.18</slf4j.version>
     <snakeyaml.version>2.5</snakeyaml.version>
     <vertx.version>5.1.2</vertx.version>
-
-    <!-- Sources are formatted while developing and only checked in CI (profile ci). -->
-    <spotless.goal>apply</spotless.goal>
-    <spotless.since>${checks.since}</spotless.since>
-    <checks.since>NONE</checks.since>
   </properties>
 
   <dependencyManagement>
@@ -402,35 +396,60 @@
           <artifactId>maven-site-plugin</artifactId>
           <version>3.21.0</version>
         </plugin>
-        <!-- A program is its jar and target/lib, which the launchers put on the class path: our own
-             modules, and everybody else's as one jar, with which it starts sooner. -->
+        <!-- A program is one jar with all its libraries. It is reproducible, so the launchers keep
+             the AOT cache after a build that changes nothing. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
-          <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.2</version>
           <executions>
             <execution>
-              <id>lib</id>
               <phase>process-test-resources</phase>
               <goals>
-                <goal>copy-dependencies</goal>
+                <goal>shade</goal>
               </goals>
               <configuration>
-                <outputDirectory>${project.build.directory}/lib</outputDirectory>
-                <includeScope>runtime</includeScope>
-                <includeGroupIds>org.turtlelab</includeGroupIds>
-              </configuration>
-            </execution>
-            <execution>
-              <id>libraries</id>
-              <phase>process-classes</phase>
-              <goals>
-                <goal>build-classpath</goal>
-              </goals>
-              <configuration>
-                <outputProperty>libraries</outputProperty>
-                <includeScope>runtime</includeScope>
-                <excludeGroupIds>org.turtlelab</excludeGroupIds>
+                <createDependencyReducedPom>false</createDependencyReducedPom>
+                <filters>
+                  <filter>
+                    <artifact>*:*</artifact>
+                    <excludes>
+                      <exclude>**/module-info.class</exclude>
+                      <exclude>**/OSGI-INF/**</exclude>
+                      <exclude>META-INF/MANIFEST.MF</exclude>
+                      <exclude>META-INF/*.SF</exclude>
+                      <exclude>META-INF/*.?SA</exclude>
+                      <exclude>META-INF/native-image/**</exclude>
+                    </excludes>
+                  </filter>
+                </filters>
+                <transformers>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.ManifestResourceTransformer">
+                    <manifestEntries>
+                      <Implementation-Version>${project.version}</Implementation-Version>
+                      <Multi-Release>true</Multi-Release>
+                    </manifestEntries>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/LICENSE</resource>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/LICENSE.md</resource>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/LICENSE.txt</resource>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/NOTICE</resource>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/NOTICE.txt</resource>
+                  </transformer>
+                  <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+                    <resource>META-INF/io.netty.versions.properties</resource>
+                  </transformer>
+                </transformers>
               </configuration>
             </execution>
           </executions>
@@ -440,30 +459,11 @@
           <artifactId>exec-maven-plugin</artifactId>
           <version>3.6.4</version>
         </plugin>
-        <!-- Jars of an earlier version must not stay beside their successors. -->
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-clean-plugin</artifactId>
           <version>3.5.0</version>
           <executions>
-            <execution>
-              <id>lib</id>
-              <phase>process-classes</phase>
-              <goals>
-                <goal>clean</goal>
-              </goals>
-              <configuration>
-                <excludeDefaultDirectories>true</excludeDefaultDirectories>
-                <filesets>
-                  <fileset>
-                    <directory>${project.build.directory}/lib</directory>
-                    <excludes>
-                      <exclude>libraries.jar</exclude>
-                    </excludes>
-                  </fileset>
-                </filesets>
-              </configuration>
-            </execution>
             <!-- A rehearsal that has failed beside the tests is tried again before the scenarios. -->
             <execution>
               <id>rehearsal</id>
@@ -491,11 +491,6 @@
           <version>3.1.0</version>
         </plugin>
         <plugin>
-          <groupId>org.codehaus.mojo</groupId>
-          <artifactId>build-helper-maven-plugin</artifactId>
-          <version>3.6.1</version>
-        </plugin>
-        <plugin>
           <groupId>de.dentrassi.maven</groupId>
           <artifactId>rpm</artifactId>
           <version>1.11.0</version>
@@ -505,7 +500,6 @@
           <artifactId>spotless-maven-plugin</artifactId>
           <version>3.1.0</version>
           <configuration>
-            <ratchetFrom>${spotless.since}</ratchetFrom>
             <java>
               <includes>
                 <include>src/*/java/**/*.java</include>
@@ -528,17 +522,10 @@
   </build>
 
   <profiles>
-    <!-- Everything javac, Error Prone and NullAway can say is an error; -Dfast leaves it out. -->
+    <!-- -Pchecks, always on in CI: formatting, and every finding of javac, Error Prone and NullAway. -->
     <profile>
       <id>checks</id>
-      <activation>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
       <properties>
-        <!-- It hands the next two to the compiler, as checks.main and checks.test, where they are needed. -->
-        <checks.script>source(session.request.multiModuleProjectDirectory + "/.mvn/checks.bsh");</checks.script>
         <errorprone.main>-Xplugin:ErrorProne ${errorprone.flags} ${nullaway.flags}</errorprone.main>
         <!-- Tests hand in null on purpose and let JUnit fill fields: no NullAway there. -->
         <errorprone.test>-Xplugin:ErrorProne ${errorprone.flags} -Xep:NullAway:OFF</errorprone.test>
@@ -622,30 +609,40 @@
       </properties>
       <build>
         <plugins>
-          <!-- Not by Ant, which wants the jars of other modules before they are built. -->
+          <!-- Maven would not compile again what was compiled without the checks. -->
           <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>build-helper-maven-plugin</artifactId>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-clean-plugin</artifactId>
             <executions>
               <execution>
-                <id>choose-checks</id>
+                <id>unchecked-classes</id>
                 <phase>initialize</phase>
                 <goals>
-                  <goal>bsh-property</goal>
+                  <goal>clean</goal>
                 </goals>
                 <configuration>
-                  <source>${checks.script} beforeCompiling("${checks.since}");</source>
+                  <excludeDefaultDirectories>true</excludeDefaultDirectories>
+                  <filesets>
+                    <fileset>
+                      <directory>${project.build.outputDirectory}</directory>
+                    </fileset>
+                    <fileset>
+                      <directory>${project.build.testOutputDirectory}</directory>
+                    </fileset>
+                  </filesets>
                 </configuration>
               </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
               <execution>
-                <id>note-checked</id>
-                <phase>process-test-classes</phase>
+                <phase>process-sources</phase>
                 <goals>
-                  <goal>bsh-property</goal>
+                  <goal>check</goal>
                 </goals>
-                <configuration>
-                  <source>${checks.script} afterCompiling();</source>
-                </configuration>
               </execution>
             </executions>
           </plugin>
@@ -653,7 +650,7 @@
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-compiler-plugin</artifactId>
             <configuration>
-              <!-- In Maven's own JVM; the flags with -J count where an older JDK runs Maven. -->
+              <!-- In Maven's own JVM, which must be Java 25, as ./mvnw chooses it. -->
               <showWarnings>true</showWarnings>
               <compilerArgs>
                 <!--
@@ -667,18 +664,6 @@
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
                 <arg>-XDaddTypeAnnotationsToSymbol=true</arg>
-                <arg>-J-XX:+UseSerialGC</arg>
-                <arg>-J-XX:TieredStopAtLevel=1</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.api=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.file=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.main=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.model=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.parser=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.processing=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.tree=ALL-UNNAMED</arg>
-                <arg>-J--add-exports=jdk.compiler/com.sun.tools.javac.util=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.code=ALL-UNNAMED</arg>
-                <arg>-J--add-opens=jdk.compiler/com.sun.tools.javac.comp=ALL-UNNAMED</arg>
               </compilerArgs>
               <annotationProcessorPaths>
                 <path>
@@ -698,7 +683,7 @@
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>${checks.main}</arg>
+                    <arg>${errorprone.main}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -706,7 +691,7 @@
                 <id>default-testCompile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>${checks.test}</arg>
+                    <arg>${errorprone.test}</arg>
                   </compilerArgs>
                 </configuration>
               </execution>
@@ -716,103 +701,6 @@
       </build>
     </profile>
 
-    <!-- google-java-format reads sources with the javac of the JVM that runs Maven. -->
-    <profile>
-      <id>format</id>
-      <activation>
-        <jdk>[25,)</jdk>
-        <property>
-          <name>!fast</name>
-        </property>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>com.diffplug.spotless</groupId>
-            <artifactId>spotless-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>${spotless.goal}</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>older-java</id>
-      <activation>
-        <jdk>(,25)</jdk>
-      </activation>
-      <properties>
-        <!-- By its name alone, it is that of the toolchain. -->
-        <java25>java</java25>
-        <!-- A javac of its own takes no flag of several lines. -->
-        <errorprone.foreign/>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.apache.maven.plugins</groupId>
-            <artifactId>maven-antrun-plugin</artifactId>
-            <inherited>false</inherited>
-            <executions>
-              <execution>
-                <phase>process-sources</phase>
-                <goals>
-                  <goal>run</goal>
-                </goals>
-                <configuration>
-                  <target>
-                    <echo level="warning">Skipped: Spotless (Maven runs on Java ${java.version}; formatting needs 25, which ./mvnw picks where there is one)</echo>
-                  </target>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>program</id>
-      <activation>
-        <file>
-          <exists>${basedir}/bin</exists>
-        </file>
-      </activation>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.codehaus.mojo</groupId>
-            <artifactId>exec-maven-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>libraries</id>
-                <phase>process-test-resources</phase>
-                <goals>
-                  <goal>exec</goal>
-                </goals>
-                <configuration>
-                  <executable>${java25}</executable>
-                  <arguments>
-                    <argument>-XX:+UseSerialGC</argument>
-                    <argument>-XX:TieredStopAtLevel=1</argument>
-                    <argument>-cp</argument>
-                    <argument>${project.basedir}/../join/target/classes</argument>
-                    <argument>turtlelab.join.jar.Libraries</argument>
-                    <argument>${project.build.directory}/lib/libraries.jar</argument>
-                    <argument>${libraries}</argument>
-                  </arguments>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
     <!-- A test that is run by name may be given seeds for a whole night. -->
     <profile>
       <id>by-name</id>
@@ -831,42 +719,6 @@
       <modules>
         <module>packaging</module>
       </modules>
-    </profile>
-    <!-- What a clone has from its origin has passed CI: only the rest is formatted and checked. -->
-    <profile>
-      <id>clone</id>
-      <activation>
-        <file>
-          <exists>${maven.multiModuleProjectDirectory}/.git/refs/remotes/origin/HEAD</exists>
-        </file>
-      </activation>
-      <properties>
-        <checks.since>origin/HEAD</checks.since>
-      </properties>
-    </profile>
-    <profile>
-      <id>thorough</id>
-      <activation>
-        <property>
-          <name>thorough</name>
-        </property>
-      </activation>
-      <properties>
-        <checks.since>NONE</checks.since>
-      </properties>
-    </profile>
-    <profile>
-      <id>ci</id>
-      <activation>
-        <property>
-          <name>env.CI</name>
-          <value>true</value>
-        </property>
-      </activation>
-      <properties>
-        <spotless.goal>check</spotless.goal>
-        <checks.since>NONE</checks.since>
-      </properties>
     </profile>
   </profiles>
 </project>

@@ -23,7 +23,7 @@ fail() {
 # The newest package of this name in the folder.
 package() {
     found=$(find "$folder" -maxdepth 1 -name "$1" | LC_ALL=C sort -V | tail -n 1)
-    [ -n "$found" ] || fail "no $1 in $folder: ./mvnw -Dfast -Ppackages -DskipTests package" \
+    [ -n "$found" ] || fail "no $1 in $folder: ./mvnw -Ppackages -DskipTests package" \
         "builds it in packaging/target"
     echo "$found"
 }

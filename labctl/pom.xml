@@ -113,7 +113,6 @@
   </dependencies>
 
   <build>
-    <finalName>labctl</finalName>
     <resources>
       <resource>
         <directory>src/main/resources</directory>
@@ -136,7 +135,10 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <outputFile>${project.build.directory}/labctl.jar</outputFile>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -129,7 +129,6 @@
   </dependencies>
 
   <build>
-    <finalName>turtled</finalName>
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -137,7 +136,10 @@
       </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
+        <artifactId>maven-shade-plugin</artifactId>
+        <configuration>
+          <outputFile>${project.build.directory}/turtled.jar</outputFile>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -9,7 +9,7 @@
     <version>0.1.0</version>
   </parent>
 
-  <!-- Built on demand: ./mvnw -Dfast -Ppackages -DskipTests -pl packaging -am package -->
+  <!-- Built on demand: ./mvnw -Ppackages -DskipTests -pl packaging -am package -->
   <artifactId>packaging</artifactId>
   <packaging>pom</packaging>
   <name>Turtle Lab: packages and archives of turtled and labctl</name>

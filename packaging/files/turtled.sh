@@ -1,8 +1,7 @@
 #!/bin/sh
 # turtled: one node of a strongly consistent key-value store. Takes etcd 3.4's flags and ETCD_*.
 # TURTLED_HEAP bounds the Java heap (default 256m). Out of memory ends the node: it never limps on.
-# TURTLED_BRIEF says that it will not live long: without the optimizing compiler it starts with half
-# the work. TURTLED_EAGER says that it will work hard: it is optimized from its start.
+# TURTLED_JIT=c1 turns off the optimizing JIT: a cheaper start, and lower throughput when warm.
 set -eu
 home=$(readlink -f "$0")
 home=${home%/*/*}

@@ -52,7 +52,6 @@ import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.motion.Motion;
-import turtlelab.labctl.motion.Tempo;
 import turtlelab.labctl.motion.Timekeeper;
 import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.render.Progress;
@@ -328,6 +327,6 @@ class SlowMotionIT {
     }
 
     private List<Source> sources() {
-        return Motion.sources(() -> lab, new Tempo(lab.time()), _ -> {});
+        return Motion.sources(() -> lab, _ -> {});
     }
 }

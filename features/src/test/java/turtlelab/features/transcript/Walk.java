@@ -47,7 +47,7 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
             . '%1$s/labctl/launcher/flags'
             exec '%3$s/bin/java' $flags -Xmx128m -XX:TieredStopAtLevel=1 \
             '-XX:AOTCache=%2$s/turtled.aot' \
-            -cp '%2$s/launch/turtled.jar:%2$s/lib/*:%2$s/test-classes' \
+            -cp '%2$s/launch/turtled.jar:%2$s/test-classes' \
             turtlelab.node.app.ClockedNode
             """;
 

@@ -21,12 +21,6 @@ public record Sight(
     /** Asks for all but the entries. */
     public static final String QUESTION = "look";
 
-    /**
-     * Asks for the last {@link #RACE} entries, but not before there is news: while the node commits
-     * entries in the same role, it keeps the answer back for most of a second.
-     */
-    public static final String WHEN_NEWS = QUESTION + " out";
-
     /** At most so many entries are shown. */
     public static final int ENTRIES = 64;
 

@@ -13,7 +13,7 @@ class ArchitectureTest implements TopDown {
                     List.of("quorum", "hardship", "motion", "yaml"),
                     List.of("base"),
                     List.of("tls"),
-                    List.of("text", "jar"));
+                    List.of("text"));
 
     @Override
     public Layers layers() {

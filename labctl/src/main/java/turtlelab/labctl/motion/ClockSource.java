@@ -9,7 +9,7 @@ import turtlelab.join.motion.Pace;
 import turtlelab.labctl.lab.LiveLab;
 
 /** Follows the pace of the lab's time. */
-record ClockSource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
+record ClockSource(Supplier<LiveLab> lab) implements Source {
 
     private static final Duration LOOK = Duration.ofMillis(100);
 
@@ -23,7 +23,7 @@ record ClockSource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
                 told = clock;
                 listener.accept(clock);
             }
-            tempo.pause(LOOK);
+            now.time().pause(LOOK);
         }
     }
 

@@ -24,12 +24,12 @@ final class LensSource implements Source {
     private static final Duration PATIENCE = Duration.ofSeconds(1);
 
     private final Supplier<LiveLab> lab;
-    private final Tempo tempo;
+
     private final Consumer<String> failing;
 
-    LensSource(Supplier<LiveLab> lab, Tempo tempo, Consumer<String> failing) {
+    LensSource(Supplier<LiveLab> lab, Consumer<String> failing) {
         this.lab = lab;
-        this.tempo = tempo;
+
         this.failing = failing;
     }
 
@@ -48,7 +48,7 @@ final class LensSource implements Source {
                         threads.put(node, Thread.ofVirtual().name("lens").start(work));
                     }
                 }
-                tempo.pause(now.driver() instanceof MachineDriver ? SSH_ROUND : ROUND);
+                now.time().pause(now.driver() instanceof MachineDriver ? SSH_ROUND : ROUND);
             }
         } finally {
             threads.values().forEach(Thread::interrupt);
@@ -58,19 +58,16 @@ final class LensSource implements Source {
     /** Ends with the node's daemon; the next round finds the next one. */
     private void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
         try (var lens = LensLine.open(lab, node)) {
-            try {
-                for (var before = Optional.<Sight>empty(); ; ) {
-                    lens.ask(teller.question(lab.time().nanos()));
-                    var sight = await(lens, node);
-                    teller.tell(sight, lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
-                    compare(node, before, sight);
-                    before = Optional.of(sight);
-                    report(node, teller);
-                    lab.time().pause(teller.pause());
-                }
-            } finally {
-                tempo.loses(node.name());
+            for (var before = Optional.<Sight>empty(); ; ) {
+                lens.ask(teller.question(lab.time().nanos()));
+                var sight = await(lens);
+                teller.tell(sight, lab.time().nanos(), lab.lodge().pace() != Pace.FULL);
+                compare(node, before, sight);
+                before = Optional.of(sight);
+
+                lab.time().pause(teller.pause());
             }
+
         } catch (IOException | InterruptedException _) {
             return;
         }
@@ -78,28 +75,17 @@ final class LensSource implements Source {
 
     /** A sight only hints at these; others fetch what it is. */
     private void compare(NodeSpec node, Optional<Sight> before, Sight now) {
-        if (before.filter(it -> it.roster() == now.roster()).isEmpty()) {
-            tempo.stir();
-        }
         if (before.filter(it -> it.failures() == now.failures()).isEmpty()) {
             failing.accept(node.name());
         }
     }
 
-    private void report(NodeSpec node, SightTeller teller) {
-        if (teller.floods()) {
-            tempo.floods(node.name());
-        } else {
-            tempo.rests(node.name());
-        }
-    }
-
-    private Sight await(LensLine lens, NodeSpec node) throws IOException {
+    private Sight await(LensLine lens) throws IOException {
         while (true) {
             try {
                 return lens.answer(PATIENCE);
             } catch (SocketTimeoutException _) {
-                tempo.rests(node.name()); // it is paused; a new call would only queue up
+                // it is paused; a new call would only queue up
             }
         }
     }

@@ -15,15 +15,9 @@ public final class Motion {
      * Nothing is opened before one of them is followed.
      *
      * @param lab gives the lab as it is now
-     * @param tempo is told how busy the nodes are
      * @param failing is told a node whose count of failed calls is new
      */
-    public static List<Source> sources(
-            Supplier<LiveLab> lab, Tempo tempo, Consumer<String> failing) {
-        return List.of(
-                new LensSource(lab, tempo, failing),
-                new RelaySource(lab, tempo),
-                new ClockSource(lab, tempo),
-                new FolderBell(lab.get().folder().path(), tempo::stir));
+    public static List<Source> sources(Supplier<LiveLab> lab, Consumer<String> failing) {
+        return List.of(new LensSource(lab, failing), new RelaySource(lab), new ClockSource(lab));
     }
 }

@@ -18,7 +18,7 @@ import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.warden.GateLine;
 
 /** Follows the messages and bytes at the lab's relays, through whichever warden lives. */
-record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
+record RelaySource(Supplier<LiveLab> lab) implements Source {
 
     private static final Duration LOOK = Duration.ofMillis(50);
     private static final Duration AGAIN = Duration.ofMillis(500);
@@ -31,7 +31,7 @@ record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
                 while (true) {
                     var news = gate.news();
                     tell(news, held, listener);
-                    pause(news.races());
+                    lab.get().time().pause(news.races() ? AGAIN : LOOK);
                 }
             } catch (IOException _) { // there is no warden, and what he held has gone with him
                 if (!Thread.currentThread().isInterrupted()) {
@@ -39,14 +39,6 @@ record RelaySource(Supplier<LiveLab> lab, Tempo tempo) implements Source {
                 }
             }
             lab.get().time().pause(AGAIN);
-        }
-    }
-
-    private void pause(boolean races) throws InterruptedException {
-        if (races && tempo.isFlood()) { // ends with the flood, and so with any election
-            tempo.pause(LOOK);
-        } else {
-            lab.get().time().pause(races ? AGAIN : LOOK);
         }
     }
 

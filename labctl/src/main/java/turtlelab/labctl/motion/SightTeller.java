@@ -14,8 +14,6 @@ import turtlelab.join.motion.Sight;
 /** Makes events of the sights of one node's daemon, no more often than a picture needs them. */
 final class SightTeller {
 
-    private static final int FLOOD_A_SECOND = 500;
-
     private final String node;
     private final Map<String, String> names;
     private final Consumer<Event> listener;
@@ -32,11 +30,6 @@ final class SightTeller {
 
     /** The log grows too quickly for the eye; so the node is busy, and is asked less often. */
     private boolean races;
-
-    /** So quickly that every look costs it requests: it is asked to speak only of news. */
-    private boolean floods;
-
-    private long loggedAt;
 
     /** Something that is due again and again. */
     private static final class Rhythm {
@@ -69,10 +62,6 @@ final class SightTeller {
 
     /** What to ask now: for entries only as often as they are told, since they are the work. */
     String question(long now) {
-        if (floods) {
-            wantsLog = true;
-            return Sight.WHEN_NEWS;
-        }
         wantsLog = (races ? racingLogs : logs).strikes(now);
         long term = tail.isEmpty() ? 0 : tail.lastEntry().getValue().term();
         return wantsLog ? Sight.question(lastIndex(), term) : Sight.QUESTION;
@@ -80,11 +69,7 @@ final class SightTeller {
 
     /** Until the next question. */
     Duration pause() {
-        return floods ? Duration.ZERO : Duration.ofMillis(races ? 150 : 50);
-    }
-
-    boolean floods() {
-        return floods;
+        return Duration.ofMillis(races ? 150 : 50);
     }
 
     private long lastIndex() {
@@ -100,10 +85,6 @@ final class SightTeller {
     void tell(Sight sight, long now, boolean slowed) {
         names.put(sight.standing().self(), node);
         var seen = role(sight);
-        if (wantsLog) {
-            floods = seen.equals(role) && isFlood(sight.log().commit(), now);
-            loggedAt = now;
-        }
         if (roles.strikes(now) || !seen.equals(role)) {
             role = seen;
             listener.accept(seen);
@@ -117,11 +98,6 @@ final class SightTeller {
         if (wantsLog) {
             tellLog(sight.log(), wholeLogs.strikes(now));
         }
-    }
-
-    private boolean isFlood(long commit, long now) {
-        long entries = marks.isEmpty() ? 0 : commit - marks.get(1);
-        return races && entries * 1000 > FLOOD_A_SECOND * millis(now - loggedAt);
     }
 
     private Event.Role role(Sight sight) {

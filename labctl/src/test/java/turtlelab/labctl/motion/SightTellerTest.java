@@ -92,26 +92,6 @@ class SightTellerTest {
     }
 
     @Test
-    void aFloodedNodeIsAskedForNewsUntilItsRoleChanges() {
-        see(0, Sight.Office.FOLLOWER, 1, 1, 64);
-        see(100, Sight.Office.FOLLOWER, 1, 501, 564);
-        see(1100, Sight.Office.FOLLOWER, 1, 5001, 5064);
-        assertThat(teller.floods()).isTrue();
-        assertThat(teller.pause()).isZero();
-        see(1200, Sight.Office.ASKING, 1, 5501, 5564);
-        assertThat(asked).endsWith(Sight.WHEN_NEWS);
-        assertThat(teller.floods()).isFalse();
-    }
-
-    @Test
-    void aHundredWritesASecondAreNoFlood() {
-        for (long second = 0; second < 5; second++) {
-            see(second * 1000, Sight.Office.LEADER, 1, second * 100 + 1, second * 100 + 64);
-        }
-        assertThat(teller.floods()).isFalse();
-    }
-
-    @Test
     void entriesThatWereReplacedAreNotToldAgain() {
         see(0, Sight.Office.FOLLOWER, 1, 1, 9);
         see(1000, Sight.Office.FOLLOWER, 2, 5, 6);

@@ -36,6 +36,6 @@ class RehearsalTest {
         assertThat(said.out()).startsWith("labctl ");
         assertThat(cache).as(said.err()).isNotEmptyFile();
         assertThat(Files.getLastModifiedTime(cache))
-                .isGreaterThan(Files.getLastModifiedTime(Path.of("target/labctl.jar")));
+                .isGreaterThan(Files.getLastModifiedTime(Path.of("target/launch/labctl.jar")));
     }
 }

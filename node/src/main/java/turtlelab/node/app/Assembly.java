@@ -3,16 +3,12 @@ package turtlelab.node.app;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.SplittableRandom;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.app.peer.PlainMembers;
-import turtlelab.node.app.peer.PlainText;
 import turtlelab.node.app.security.SecurityConfig;
 import turtlelab.node.auth.SimpleTokens;
 import turtlelab.node.auto.Nominator;
-import turtlelab.node.base.Closer;
 import turtlelab.node.base.Time;
 import turtlelab.node.consensus.engine.EngineConfig;
 import turtlelab.node.consensus.log.LogFigures;
@@ -30,9 +26,6 @@ import turtlelab.node.front.Door;
 import turtlelab.node.front.Matcher;
 import turtlelab.node.front.Port;
 import turtlelab.node.front.PortFront;
-import turtlelab.node.front.plain.FastPath;
-import turtlelab.node.front.plain.PlainService;
-import turtlelab.node.front.room.Room;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.Addition;
 import turtlelab.node.http.ClientPort;
@@ -67,9 +60,6 @@ record Assembly(
         SecurityConfig.Opened security) {
     private static final Logger LOG = LoggerFactory.getLogger(Assembly.class);
     private static final int TICKS_PER_HEARTBEAT = 10;
-
-    /** Questions without bodies. */
-    private static final int PEER_BODIES = 1 << 20;
 
     private static final int SNAPSHOT_CHUNK_BYTES = 256 << 10;
 
@@ -187,18 +177,7 @@ record Assembly(
         var streams = new Door(Matcher.startsWith(PeerNetwork.magic()), network::take);
         var port =
                 new Port("peer", Addresses.of(config.urls().listenPeer(), security.peer()), time);
-        try (var opening = new Closer()) {
-            var told =
-                    List.<PlainService>of(
-                            PlainText.keepAlives(routes),
-                            PlainText.sums(routes),
-                            new PlainMembers(routes));
-            var plain = opening.add(new FastPath(told, Map.of(), new Room(PEER_BODIES, 0), time));
-            opening.add(
-                    PortFront.open(
-                            port, http -> List.of(streams, plain.door(http)), routes::addTo));
-            return opening.keep();
-        }
+        return PortFront.open(port, List.of(streams), routes::addTo);
     }
 
     RaftConsensus engine(

@@ -6,7 +6,6 @@ import java.util.Locale;
 import turtlelab.join.srv.OwnNameServer;
 import turtlelab.join.tls.JsseSettings;
 import turtlelab.node.app.auto.MgmtEnvironment;
-import turtlelab.node.app.compiler.Optimizer;
 import turtlelab.node.app.flags.ConfigFailure;
 import turtlelab.node.app.flags.FlagParser;
 import turtlelab.node.app.flags.Settings;
@@ -51,7 +50,7 @@ public final class Main {
                 System.out.print(Version.text());
                 return 0;
             }
-            Optimizer.holdBack(System.getenv());
+
             var config = NodeConfig.of(settings);
             if (System.getProperty(LOG_LEVEL) == null) {
                 System.setProperty(LOG_LEVEL, logLevel(settings.text("log-level")));

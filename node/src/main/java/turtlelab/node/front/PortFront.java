@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.function.Consumer;
 import turtlelab.node.base.Closer;
-import turtlelab.node.front.http.HttpOnDemand;
+import turtlelab.node.front.http.HttpServer;
 
 /**
  * A port of the node: one or more listening sockets on which several protocols are spoken. Each
@@ -21,27 +21,27 @@ import turtlelab.node.front.http.HttpOnDemand;
  */
 public final class PortFront implements AutoCloseable {
     private final List<InetSocketAddress> addresses;
-    private final HttpOnDemand http;
+
     private final Closer opened;
 
-    private PortFront(List<InetSocketAddress> addresses, HttpOnDemand http, Closer opened) {
-        this.http = http;
+    private PortFront(List<InetSocketAddress> addresses, Closer opened) {
+
         this.addresses = addresses;
         this.opened = opened;
     }
 
     /**
-     * Binds all addresses, then starts to serve. HTTP/1's server starts when somebody speaks it.
+     * Binds all addresses, then starts to serve.
      *
      * @param doors the protocols beside HTTP/1, asked in order
-     * @param http adds the HTTP routes; called at most once, and by another thread
+     * @param http adds the HTTP routes
      * @throws java.net.BindException in etcd's words, when an address cannot be had
      */
-    public static PortFront open(Port port, Doors doors, Consumer<JavalinConfig> http)
+    public static PortFront open(Port port, List<Door> doors, Consumer<JavalinConfig> http)
             throws Exception {
         try (var opening = new Closer()) {
-            var server = opening.add(new HttpOnDemand(port.name(), http));
-            var all = new ArrayList<>(doors.before(server::take));
+            var server = opening.add(HttpServer.start(port.name(), http));
+            var all = new ArrayList<>(doors);
             all.add(new Door(new HttpHead(port.limits().bytes()), server::take));
             var handshakes = opening.add(new Handshakes(port, all));
             var sockets = new HashMap<ServerSocketChannel, List<Door>>();
@@ -57,18 +57,13 @@ public final class PortFront implements AutoCloseable {
                 }
             }
             opening.add(Sniffer.start(port, sockets));
-            return new PortFront(List.copyOf(addresses), server, opening.keep());
+            return new PortFront(List.copyOf(addresses), opening.keep());
         }
     }
 
     /** Where this port really listens for TCP, in the order asked for. */
     public List<InetSocketAddress> addresses() {
         return addresses;
-    }
-
-    /** Starts HTTP/1's server before anybody waits for it. Does not block. */
-    public void prepareHttp() {
-        http.prepare();
     }
 
     @Override

@@ -1,11 +1,9 @@
 package turtlelab.node.http;
 
-import com.google.common.base.Suppliers;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
@@ -18,9 +16,6 @@ import turtlelab.node.front.Door;
 import turtlelab.node.front.Matcher;
 import turtlelab.node.front.Port;
 import turtlelab.node.front.PortFront;
-import turtlelab.node.front.plain.FastPath;
-import turtlelab.node.front.plain.PlainService;
-import turtlelab.node.front.room.RequestRoom;
 import turtlelab.node.grpc.PingRules;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.V3Api;
@@ -33,7 +28,6 @@ import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.grpc.stream.LeaderRequired;
 import turtlelab.node.grpc.stream.SoundData;
 import turtlelab.node.http.health.Health;
-import turtlelab.node.http.health.Lull;
 import turtlelab.node.lease.queue.Queues;
 import turtlelab.node.state.auth.Demand;
 
@@ -113,21 +107,20 @@ public final class ClientPort implements AutoCloseable {
             var healthTimeout =
                     Collections.max(List.of(MIN_HEALTH_TIMEOUT, settings.electionTimeout()));
             var health = new Health(served.replica(), healthTimeout, time);
-            var plain = opening.add(fastPath(health, more, admission.room(), time));
-            var http = Suppliers.memoize(() -> new HttpApi(served, health, api, rpc, settings));
+            var http = new HttpApi(served, health, api, rpc, settings);
             var front =
                     opening.add(
                             PortFront.open(
                                     new Port("client", settings.addresses(), time),
-                                    routes -> doors(rpc, settings, plain.door(routes)),
-                                    config -> http.get().addTo(config, more)));
-            opening.add(Lull.then(health::isServing, front::prepareHttp));
+                                    List.of(new Door(Matcher.HTTP2, rpc.receiver())),
+                                    config -> http.addTo(config, more)));
+
             if (!settings.metrics().all().isEmpty()) {
                 opening.add(
                         PortFront.open(
                                 new Port("metrics", settings.metrics(), time),
-                                _ -> List.of(),
-                                config -> http.get().addFigures(config.routes)));
+                                List.of(),
+                                config -> http.addFigures(config.routes)));
             }
             return new ClientPort(front.addresses(), api, opening.keep());
         }
@@ -174,20 +167,6 @@ public final class ClientPort implements AutoCloseable {
     /** Where this port really listens, in the order of the settings. */
     public List<InetSocketAddress> addresses() {
         return addresses;
-    }
-
-    private static FastPath fastPath(Health health, Addition more, RequestRoom room, Time time) {
-        var services = new ArrayList<PlainService>(List.of(health));
-        services.addAll(more.plainServices());
-        var headers = new LinkedHashMap<String, String>();
-        AccessRules.greet(headers::put, AccessRules.ALL);
-        return new FastPath(services, headers, room.small(), time);
-    }
-
-    /** Who shares the port with HTTP/1; where not all may ask, its server knows who may. */
-    private static List<Door> doors(RpcServer rpc, Settings settings, Door plain) {
-        var http2 = new Door(Matcher.HTTP2, rpc.receiver());
-        return settings.access().equals(AccessRules.OPEN) ? List.of(http2, plain) : List.of(http2);
     }
 
     private static Executor workers(String name, int mostWaiting, Closer opening) {

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
-import turtlelab.join.base.Clock;
 import turtlelab.join.hardship.Conversation;
 import turtlelab.join.hardship.Reception;
 import turtlelab.join.motion.Sight;
@@ -42,10 +41,6 @@ public record Lens(RaftConsensus engine, Replica replica, LongSupplier failures)
     public String answer(String question, boolean followsLab) throws IOException {
         if (question.equals(Sight.QUESTION)) {
             return Conversation.line(sight(look(0), LogPosition.ORIGIN, followsLab));
-        }
-        if (question.equals(Sight.WHEN_NEWS)) {
-            Routine.await(() -> Routine.of(engine.status()), Clock.SYSTEM);
-            return Conversation.line(sight(look(Sight.RACE), LogPosition.ORIGIN, followsLab));
         }
         var words = QUESTION.matcher(question);
         if (!words.matches()) {

@@ -253,8 +253,8 @@ class PortFrontTest {
         return new Port("test", new Addresses(addresses), Time.SYSTEM);
     }
 
-    private Doors doors() {
-        return _ -> List.of(new Door(Matcher.startsWith(MAGIC), this::welcome));
+    private List<Door> doors() {
+        return List.of(new Door(Matcher.startsWith(MAGIC), this::welcome));
     }
 
     private void welcome(Line line) throws IOException {

@@ -7,9 +7,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import turtlelab.classroom.event.Event;
+import turtlelab.join.base.Clock;
 import turtlelab.labctl.client.KeyChanges;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.motion.Tempo;
 
 /**
  * Follows the keys at a node that is well. When more changes than anybody can read it lets go of
@@ -26,13 +26,13 @@ final class KeyWatcher implements AutoCloseable {
     private static final Duration SECOND = Duration.ofSeconds(1);
     private static final Duration REST = Duration.ofSeconds(3);
 
-    private final Tempo time;
+    private final Clock time;
     private final Consumer<Event> listener;
     private final Rounds rounds;
     private Optional<String> watched = Optional.empty();
     private volatile long told;
 
-    KeyWatcher(Tempo time, Consumer<Event> listener) {
+    KeyWatcher(Clock time, Consumer<Event> listener) {
         this.time = time;
         this.listener = listener;
         rounds = new Rounds(time);
@@ -59,7 +59,7 @@ final class KeyWatcher implements AutoCloseable {
         long now = revision.get().orElse(told);
         boolean floods = told > 0 && now - told > MOST_A_SECOND * REST.toSeconds();
         skipTo(now);
-        if (floods || time.isFlood()) { // a watch would get thousands before it could be closed
+        if (floods) { // a watch would get thousands before it could be closed
             return REST;
         }
         try (var changes = new KeyChanges(node, told + 1)) {

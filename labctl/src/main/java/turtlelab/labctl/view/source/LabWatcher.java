@@ -16,16 +16,15 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Membership;
 import turtlelab.labctl.motion.Motion;
-import turtlelab.labctl.motion.Tempo;
 import turtlelab.labctl.render.Progress;
 
 /** All who look at one lab, from when it is raised until it is down. */
 final class LabWatcher implements AutoCloseable {
     private static final Duration OFTEN = Duration.ofMillis(150);
-    private static final Duration MEMBERS = Duration.ofSeconds(1);
+    private static final Duration MEMBERS = Duration.ofMillis(400);
 
     private final Journal journal;
-    private final Tempo tempo;
+
     private final Map<String, NodeWatcher> nodes = new ConcurrentHashMap<>();
     private final Map<Long, String> names = new ConcurrentHashMap<>();
     private final Rounds always;
@@ -35,13 +34,13 @@ final class LabWatcher implements AutoCloseable {
     private boolean isRead;
     private Optional<Long> membersAskedAt = Optional.empty();
 
-    LabWatcher(LiveLab lab, Journal journal, Tempo tempo) {
-        this.tempo = tempo;
+    LabWatcher(LiveLab lab, Journal journal) {
+
         this.lab = lab;
         this.journal = journal;
-        keys = new KeyWatcher(tempo, journal::tell);
+        keys = new KeyWatcher(lab.time(), journal::tell);
         forReaders = new Rounds(lab.time());
-        always = new Rounds(tempo);
+        always = new Rounds(lab.time());
         tellLab(lab); // before any round speaks
         always.add("faults", this::readFaults);
         always.add("members", this::askMembersIfDue);
@@ -59,8 +58,7 @@ final class LabWatcher implements AutoCloseable {
         tellLab(now);
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
-                    node.name(),
-                    _ -> new NodeWatcher(() -> lab, node, tempo, names, journal::tell));
+                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, journal::tell));
         }
         serveReaders();
     }
@@ -82,7 +80,7 @@ final class LabWatcher implements AutoCloseable {
             return;
         }
         if (!wasRead) {
-            Motion.sources(() -> lab, tempo, this::failing)
+            Motion.sources(() -> lab, this::failing)
                     .forEach(source -> forReaders.add(source, this::seen));
         }
         if (keys.watched().flatMap(this::revision).isEmpty()) {
@@ -132,8 +130,8 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private Duration askMembersIfDue() {
-        var isRecent = membersAskedAt.filter(it -> tempo.since(it).compareTo(MEMBERS) < 0);
-        if (isRecent.isEmpty() || tempo.isAlert()) {
+        var isRecent = membersAskedAt.filter(it -> lab.time().since(it).compareTo(MEMBERS) < 0);
+        if (isRecent.isEmpty()) {
             askMembers();
         }
         return OFTEN;
@@ -151,7 +149,7 @@ final class LabWatcher implements AutoCloseable {
         witness.flatMap(name -> Membership.by(lab, lab.lab().node(name)))
                 .map(known -> known.members().stream().map(this::member).toList())
                 .ifPresent(members -> journal.tell(new Event.Members(members)));
-        membersAskedAt = witness.map(_ -> tempo.nanos());
+        membersAskedAt = witness.map(_ -> lab.time().nanos());
     }
 
     private Event.Member member(Member member) {

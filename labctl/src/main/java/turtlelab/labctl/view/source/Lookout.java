@@ -11,7 +11,6 @@ import turtlelab.classroom.event.Source;
 import turtlelab.classroom.journal.Journal;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.motion.Tempo;
 
 /** Tells a journal what goes on in a lab's folder, where labs may come and go. */
 public final class Lookout implements AutoCloseable {
@@ -20,7 +19,7 @@ public final class Lookout implements AutoCloseable {
 
     private final Supplier<Optional<LiveLab>> raised;
     private final Journal journal;
-    private final Tempo tempo;
+
     private final Rounds rounds;
     private final CountDownLatch looked = new CountDownLatch(1);
     private Optional<LabWatcher> watcher = Optional.empty();
@@ -34,8 +33,8 @@ public final class Lookout implements AutoCloseable {
             Supplier<Optional<LiveLab>> raised, Journal journal, Clock time, List<Source> beside) {
         this.raised = raised;
         this.journal = journal;
-        tempo = new Tempo(time);
-        rounds = new Rounds(tempo);
+
+        rounds = new Rounds(time);
         rounds.add("lab", this::look);
         beside.forEach(source -> rounds.add(afterTheFirstLook(source), journal::tell));
     }
@@ -67,7 +66,7 @@ public final class Lookout implements AutoCloseable {
             return PAUSE;
         }
         if (watcher.isEmpty()) {
-            watcher = Optional.of(new LabWatcher(lab.get(), journal, tempo));
+            watcher = Optional.of(new LabWatcher(lab.get(), journal));
         }
         watcher.get().follow(lab.get());
         return PAUSE;

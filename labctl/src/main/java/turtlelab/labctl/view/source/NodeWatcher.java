@@ -13,7 +13,6 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.motion.Tempo;
 
 /**
  * Asks after one node. It never asks {@code /health}: that is a read by the quorum, and in etcd an
@@ -24,9 +23,6 @@ final class NodeWatcher implements AutoCloseable {
     private static final Duration SILENCE = Duration.ofMillis(250);
     private static final Duration SELDOM = Duration.ofMillis(900);
     private static final Duration FIGURES = Duration.ofSeconds(3);
-
-    /** The status then adds only the revision: an alarm would end the flood, and this pause. */
-    private static final Duration IN_A_FLOOD = Duration.ofSeconds(6);
 
     /** Looking for a process on another machine is dear: it gets one part in so many. */
     private static final int THRIFT = 10;
@@ -48,17 +44,16 @@ final class NodeWatcher implements AutoCloseable {
     NodeWatcher(
             Supplier<LiveLab> lab,
             NodeSpec node,
-            Tempo tempo,
             Map<Long, String> names,
             Consumer<List<Event>> listener) {
         this.lab = lab;
         this.node = node;
         this.names = names;
         vitals = new Vitals(node.name(), lab.get().time(), listener);
-        rounds = new Rounds(tempo);
+        rounds = new Rounds(lab.get().time());
         this.listener = listener;
         failures = new FailedCalls(node.name());
-        rounds.add("status", () -> askStatus(tempo));
+        rounds.add("status", this::askStatus);
         rounds.add("process", this::findProcess);
         rounds.add(
                 "silence",
@@ -98,12 +93,9 @@ final class NodeWatcher implements AutoCloseable {
         return vitals;
     }
 
-    private Duration askStatus(Tempo tempo) {
+    private Duration askStatus() {
         lab.get().client(node).status().found().ifPresentOrElse(this::answered, vitals::silent);
-        if (!vitals.hasLens()) {
-            return OFTEN;
-        }
-        return tempo.isFlood() ? IN_A_FLOOD : SELDOM;
+        return !vitals.hasLens() ? OFTEN : SELDOM;
     }
 
     private void answered(NodeStatus status) {

@@ -21,7 +21,7 @@ public final class ClientLine {
         this.idleMillis = endPoint.getIdleTimeout();
     }
 
-    /** The connection of a request that {@link HttpOnDemand} took in. */
+    /** The connection of a request that {@link HttpServer} took in. */
     public static ClientLine of(HttpServletRequest request) {
         return of(ServletContextRequest.getServletContextRequest(request));
     }

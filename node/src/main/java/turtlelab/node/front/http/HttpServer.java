@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.tls.Line;
 
 /** Javalin as our ports want it: quiet, on virtual threads, its connections handed to it. */
-final class HttpServer {
+public final class HttpServer implements AutoCloseable {
     private static final String REFERENCES_IN_LINE =
             "org.eclipse.jetty.util.referencesPerCacheLine";
     private static final int IDLE_MILLIS = 60_000;
@@ -42,19 +42,20 @@ final class HttpServer {
      *
      * @param name what its threads are called after
      */
-    static HttpServer start(String name, Consumer<JavalinConfig> routes) {
+    public static HttpServer start(String name, Consumer<JavalinConfig> routes) {
         var server = new HttpServer(name, routes);
         server.javalin.start();
         return server;
     }
 
     /** Takes a connection in non-blocking mode, with what was read of it. */
-    void take(Line line) {
+    public void take(Line line) {
         Objects.requireNonNull(connector, "started").take(line);
     }
 
     /** Ends it and its connections. */
-    void stop() {
+    @Override
+    public void close() {
         javalin.stop();
     }
 

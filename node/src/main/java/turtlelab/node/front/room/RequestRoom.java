@@ -37,11 +37,6 @@ public final class RequestRoom {
         return bytes <= SMALL_BYTES;
     }
 
-    /** What small ones hold, for those who count by pieces. */
-    public Room small() {
-        return small;
-    }
-
     /** Takes what a small request holds, or nothing. */
     public boolean take(long bytes) {
         return small.take(bytes);

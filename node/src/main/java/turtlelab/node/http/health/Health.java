@@ -3,15 +3,11 @@ package turtlelab.node.http.health;
 import io.javalin.http.Context;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
 import turtlelab.node.base.Time;
 import turtlelab.node.consensus.Refusal;
-import turtlelab.node.front.plain.PlainReply;
-import turtlelab.node.front.plain.PlainRequest;
-import turtlelab.node.front.plain.PlainService;
 import turtlelab.node.http.GoText;
 import turtlelab.node.http.figures.Page;
 import turtlelab.node.replica.Outcome;
@@ -24,12 +20,8 @@ import turtlelab.node.state.alarm.Alarm;
  * leader is known, it has told the cluster its name (before that, etcd serves no clients at all),
  * and a linearizable read comes through in time. The healthy answer is etcd 3.4's to the byte; the
  * unhealthy one also tells the reason, as 3.5 does.
- *
- * <p>It is the first thing that anybody asks a node, again and again while it starts, so it is
- * answered without the HTTP server where nothing is excluded.
  */
-public final class Health implements PlainService {
-    private static final String PATH = "/health";
+public final class Health {
 
     /** Begins as etcd has it for everybody while there is that alarm. */
     private static final String WRONG =
@@ -50,34 +42,16 @@ public final class Health implements PlainService {
         this.time = time;
     }
 
-    /** Answers whoever came through the HTTP server. */
+    /** Handles {@code GET /health}. */
     public void serve(Context request) {
-        var reply = reply(reason(request.queryParams("exclude")).join());
-        reply.headers().forEach(request::header);
-        request.status(reply.status()).contentType(reply.contentType()).result(reply.body());
-    }
-
-    @Override
-    public List<String> openings() {
-        return List.of("GET " + PATH);
-    }
-
-    @Override
-    public boolean knows(String method, String path) {
-        return method.equals("GET") && path.equals(PATH);
-    }
-
-    @Override
-    public Answer ask(PlainRequest request) {
-        if (!request.query().isEmpty()) {
-            return new Answer.Elsewhere();
+        var reason = reason(request.queryParams("exclude")).join();
+        if (reason.isEmpty()) {
+            successes.increment();
+            request.contentType(GoText.TYPE).result("{\"health\":\"true\"}");
+        } else {
+            failures.increment();
+            GoText.error(request, 503, "{\"health\":\"false\",\"reason\":\"" + reason + "\"}");
         }
-        return new Answer.Later(reason(List.of()).thenApply(reason -> () -> reply(reason)));
-    }
-
-    /** Whether it has a leader and the cluster knows its name; asks nobody. */
-    public boolean isServing() {
-        return replica.status().hasLeader() && isStarted();
     }
 
     /** Adds how often it was asked, and how it went. */
@@ -92,18 +66,8 @@ public final class Health implements PlainService {
                 failures::sum);
     }
 
-    private PlainReply reply(String reason) {
-        if (reason.isEmpty()) {
-            successes.increment();
-            return new PlainReply.Written(200, Map.of(), GoText.TYPE, "{\"health\":\"true\"}");
-        }
-        failures.increment();
-        var body = "{\"health\":\"false\",\"reason\":\"" + reason + "\"}\n";
-        return new PlainReply.Written(503, GoText.ERROR_HEADERS, GoText.TYPE, body);
-    }
-
     /** Why this member is unhealthy; empty when it is well. Completes within the patience. */
-    private CompletableFuture<String> reason(List<String> excluded) {
+    CompletableFuture<String> reason(List<String> excluded) {
         var soundness = replica.upkeep().soundness();
         if (soundness.isWrong() && !excluded.contains(Alarm.CORRUPT.name())) {
             return CompletableFuture.completedFuture(WRONG);

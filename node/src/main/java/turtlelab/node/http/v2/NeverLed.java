@@ -29,7 +29,7 @@ final class NeverLed implements Handler {
     }
 
     /** Whether this member has nothing to tell yet. */
-    boolean isSilent() {
+    private boolean isSilent() {
         return !replica.status().hasLeader() && isUndecided();
     }
 

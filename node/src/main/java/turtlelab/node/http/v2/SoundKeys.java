@@ -29,10 +29,4 @@ final class SoundKeys implements Handler {
             Replies.refuse(ctx, replica, 500, EventJson.of(error));
         }
     }
-
-    /** Whether whoever asks now is answered at once. */
-    boolean areShown() {
-        var soundness = replica.upkeep().soundness();
-        return !soundness.isOpen() && !soundness.isWrong();
-    }
 }

@@ -2,18 +2,15 @@ package turtlelab.node.http.v2;
 
 import io.javalin.config.RoutesConfig;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import java.util.List;
 import turtlelab.node.auth.Passwords;
 import turtlelab.node.auth.V2Guard;
 import turtlelab.node.base.Time;
 import turtlelab.node.consensus.StateMachine.RoleChange;
-import turtlelab.node.front.plain.PlainService;
 import turtlelab.node.http.Addition;
 import turtlelab.node.http.figures.Page;
 import turtlelab.node.http.v2.auth.AuthRoutes;
 import turtlelab.node.http.v2.keys.KeysRoutes;
 import turtlelab.node.http.v2.keys.KeysService;
-import turtlelab.node.http.v2.keys.PlainKeys;
 import turtlelab.node.http.v2.keys.ReadCounts;
 import turtlelab.node.http.v2.keys.RequestCounts;
 import turtlelab.node.http.v2.stats.StatsRoutes;
@@ -30,7 +27,7 @@ public final class V2Api implements Addition, AutoCloseable {
     private final Watches watches;
     private final AuthRoutes auth;
     private final KeysRoutes keys;
-    private final PlainKeys plainKeys;
+
     private final MembersRoutes members;
     private final MachinesRoutes machines;
     private final StatsRoutes stats;
@@ -54,7 +51,6 @@ public final class V2Api implements Addition, AutoCloseable {
         var service = new KeysService(replica, time, guard, reads);
         this.requests = service.requests();
         this.keys = new KeysRoutes(replica, time, service, watches);
-        this.plainKeys = new PlainKeys(service, () -> !guard.isOn() && isServing());
         this.members = new MembersRoutes(replica, members, guard);
         this.machines = new MachinesRoutes(replica.self(), members);
         this.discovery = new DiscoveryRoutes(replica, RandomTokens.secure());
@@ -64,10 +60,6 @@ public final class V2Api implements Addition, AutoCloseable {
                         time,
                         around.traffic(),
                         new StatsRoutes.Counts(reads, watches.hub()));
-    }
-
-    private boolean isServing() {
-        return !neverLed.isSilent() && sound.areShown();
     }
 
     /** Lets the figures of the store be graphed, once. */
@@ -87,11 +79,6 @@ public final class V2Api implements Addition, AutoCloseable {
         machines.register(routes);
         stats.register(routes);
         discovery.register(routes);
-    }
-
-    @Override
-    public List<PlainService> plainServices() {
-        return List.of(plainKeys);
     }
 
     /** Hears of each new leader, for the statistics; never blocks. */

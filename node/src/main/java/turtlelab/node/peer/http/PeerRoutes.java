@@ -59,7 +59,7 @@ public final class PeerRoutes {
     }
 
     /** The members as JSON, with {@link #CLUSTER_ID} beside it: what joiners ask for. */
-    public String listing() {
+    private String listing() {
         return MembersJson.write(members.list().list()) + "\n";
     }
 
@@ -85,7 +85,7 @@ public final class PeerRoutes {
     }
 
     /** Completes within seconds, and never fails: a member that cannot tell says so. */
-    public CompletableFuture<TextAnswer> sums(String query) {
+    private CompletableFuture<TextAnswer> sums(String query) {
         var question = SumsText.question(query);
         if (question.isEmpty()) {
             return TextAnswer.NO_QUESTION.atOnce();
@@ -127,7 +127,7 @@ public final class PeerRoutes {
     }
 
     /** Renews the leases that a follower names. Does not block. */
-    public CompletableFuture<TextAnswer> keepAlive(String body) {
+    private CompletableFuture<TextAnswer> keepAlive(String body) {
         var ids = LeaseText.readIds(body);
         if (ids.isEmpty()) {
             return TextAnswer.UNREADABLE.atOnce();
@@ -169,7 +169,7 @@ public final class PeerRoutes {
     }
 
     /** As the header has it. */
-    public String clusterId() {
+    private String clusterId() {
         return "%016x".formatted(replica.clusterId().value());
     }
 }

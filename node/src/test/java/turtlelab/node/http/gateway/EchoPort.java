@@ -47,7 +47,7 @@ final class EchoPort implements AutoCloseable {
                     opening.add(
                             PortFront.open(
                                     new Port("echo", new Addresses(addresses), Time.SYSTEM),
-                                    _ -> List.of(new Door(Matcher.HTTP2, rpc.receiver())),
+                                    List.of(new Door(Matcher.HTTP2, rpc.receiver())),
                                     config -> {
                                         gateway.addTo(config.routes);
                                         gateway.addTo(config.jetty);

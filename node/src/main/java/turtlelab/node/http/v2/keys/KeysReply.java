@@ -3,7 +3,6 @@ package turtlelab.node.http.v2.keys;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import turtlelab.node.front.plain.PlainReply;
 import turtlelab.node.http.v2.wire.EventJson;
 import turtlelab.node.http.v2.wire.Replies;
 import turtlelab.node.replica.Replica;
@@ -15,14 +14,7 @@ import turtlelab.node.state.v2.V2Result;
  *
  * @param body JSON
  */
-public record KeysReply(int status, Map<String, String> headers, String body)
-        implements PlainReply {
-
-    @Override
-    public String contentType() {
-        return "application/json";
-    }
-
+public record KeysReply(int status, Map<String, String> headers, String body) {
     /** The tree's own answer. */
     static KeysReply result(
             Replica replica, V2Result result, boolean noValueOnSuccess, Instant now) {
