@@ -26,9 +26,15 @@ sealed interface Incoming<Q extends Message> {
         var prototype =
                 ((MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller())
                         .getMessagePrototype();
+        // gRPC holds back the request of a unary call until the client half-closes; etcd does not.
+        var type =
+                method.getType().serverSendsOneMessage()
+                        ? MethodDescriptor.MethodType.CLIENT_STREAMING
+                        : MethodDescriptor.MethodType.BIDI_STREAMING;
         return method.toBuilder(
                         new Reading<>(Objects.requireNonNull(prototype)),
                         method.getResponseMarshaller())
+                .setType(type)
                 .build();
     }
 
