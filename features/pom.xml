@@ -15,12 +15,11 @@
   <properties>
     <!-- -Dlab.engine=etcd runs the scenarios on the real etcd alone, -Dthorough (as in CI) or
          -Doracle.skip=false on both; -Dlab.driver=netns in network namespaces (as root), docker in
-         containers, vagrant in the machines that are up; -Dlab.patience=6 waits so many times
-         longer where all is slower, -Dlab.stages=1 plays one feature at a time;
+         containers, vagrant in the machines that are up; -Dlab.timeoutFactor=6 waits so many times
+         longer where all is slower, -Dlab.parallelism=1 plays one feature at a time;
          -Dlab.tls=true secures the labs. -->
     <lab.engine>turtled</lab.engine>
     <lab.driver>local</lab.driver>
-    <lab.patience>1</lab.patience>
     <!-- On two cores a third one makes all clusters wait longer, and waiting clusters work too. -->
     <lab.processes>2</lab.processes>
     <lab.tls>false</lab.tls>
@@ -148,7 +147,6 @@
           <systemPropertyVariables>
             <lab.engine>${lab.engine}</lab.engine>
             <lab.driver>${lab.driver}</lab.driver>
-            <lab.patience>${lab.patience}</lab.patience>
             <lab.tls>${lab.tls}</lab.tls>
             <labctl.ownJava>${project.basedir}/../labctl/bin/launch</labctl.ownJava>
             <oracle.skip>${oracle.skip}</oracle.skip>

@@ -122,4 +122,16 @@ class ClusterFaultsIT {
         var length = kind != Kind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;
     }
+
+    @Test
+    void membersAreAddedAndReplacedWithoutTheV2Api() throws Exception {
+        lab.succeed("up --set enable-v2=false");
+
+        lab.succeed("add turtle4");
+        lab.succeed("replace turtle2");
+
+        assertThat(lab.succeed("ctl member list").lines())
+                .hasSize(4)
+                .allMatch(it -> it.endsWith("false"));
+    }
 }

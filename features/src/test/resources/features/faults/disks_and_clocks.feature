@@ -6,7 +6,7 @@ Feature: One turtle's disk or clock is its own trouble
     @only-turtled
     Scenario: A follower's disk takes seconds for each sync
       Given a healthy lab of 3 turtles
-      When the fault "disk-slow follower 5s" strikes
+      When the fault "disk-slow follower 5s" is injected
       Then within 3 seconds a put of "pace" = "brisk" by Ada is acknowledged
       When the lab is healed
       Then within 15 seconds everything that Ada put is readable at every turtle
@@ -17,7 +17,7 @@ Feature: One turtle's disk or clock is its own trouble
     Scenario: A disk is full
       Given a healthy lab of 3 turtles
       And Ada has put 10 keys
-      When the fault "disk-full turtle3" strikes
+      When the fault "disk-full turtle3" is injected
       Then within 15 seconds a put of "room" = "none" by Ada is acknowledged
       And within 10 seconds turtle3 has stopped by itself
       And its log says "the disk is full"
@@ -30,7 +30,7 @@ Feature: One turtle's disk or clock is its own trouble
     Scenario: All clocks jump by an hour
       Given a healthy lab of 3 turtles
       And Ada has put "hour/1" and "hour/2" under a lease of 600 seconds
-      When the fault "clock-jump all +1h --every 500ms" strikes
+      When the fault "clock-jump all +1h --every 500ms" is injected
       Then for 2 seconds "hour/1" and "hour/2" stay
 
   Rule: The others have what one has lost
@@ -38,7 +38,7 @@ Feature: One turtle's disk or clock is its own trouble
     Scenario: The leader's data are wiped
       Given a healthy lab of 3 turtles
       And Ada has put 10 keys
-      When the fault "wipe leader" strikes
+      When the fault "wipe leader" is injected
       Then within 10 seconds the others agree on a new leader
       When the lab is healed
       Then within 10 seconds everything that Ada put is readable at every turtle

@@ -7,7 +7,7 @@ Feature: Broken links stop a minority, and nobody else
       Given a healthy lab of 3 turtles
       And Ada has put "tide" = "low"
       And within 10 seconds Ada reads "tide" = "low" at turtle3
-      When the fault "partition turtle3 | turtle1,turtle2" strikes
+      When the fault "partition turtle3 | turtle1,turtle2" is injected
       Then within 15 seconds a put of "tide" = "high" by Ada is acknowledged
       When Ada tries to put "wind" = "west" at turtle3
       Then "wind" was not acknowledged to Ada
@@ -20,7 +20,7 @@ Feature: Broken links stop a minority, and nobody else
     Scenario: The link to the leader works one way only
       Given a healthy lab of 3 turtles
       And Ada has put 10 keys
-      When the fault "isolate leader --one-way in" strikes
+      When the fault "isolate leader --one-way in" is injected
       Then within 10 seconds the old leader has stepped down
       And within 20 seconds a put of "tide" = "turning" by Ada is acknowledged
       When the lab is healed

@@ -1,5 +1,6 @@
 package turtlelab.classroom.event;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,19 +12,23 @@ import java.util.Optional;
  */
 public sealed interface Event {
     /** The nodes of the lab, in their order; one that is missing here is gone. */
+    @JsonTypeName("lab")
     record Lab(String engine, String driver, List<String> nodes) implements Event {}
 
     /**
      * How a node is. Unless it is {@code HEALTHY} or {@code UNHEALTHY}, its role, log and patience
      * are not known.
      */
+    @JsonTypeName("node")
     record Node(String name, Condition condition, String reason) implements Event {}
 
     /** What a node takes itself for. */
+    @JsonTypeName("role")
     record Role(String name, Office role, long term, Optional<String> leader, Optional<String> vote)
             implements Event {}
 
     /** How long a node still waits for a leader, in milliseconds of lab time. */
+    @JsonTypeName("patience")
     record Patience(String name, long left, long length) implements Event {}
 
     /**
@@ -32,6 +37,7 @@ public sealed interface Event {
      * @param last empty where the node tells only what is committed
      * @param entries those that are new or changed; they replace all from the first of them on
      */
+    @JsonTypeName("log")
     record Log(String name, Optional<Long> last, long commit, long applied, List<Entry> entries)
             implements Event {}
 
@@ -41,6 +47,7 @@ public sealed interface Event {
      * @param kind such as {@code heartbeat}, {@code append}, {@code vote}, {@code vote-granted}
      * @param arrives when it does or did; empty for one that is held or lost
      */
+    @JsonTypeName("message")
     record Message(
             long number,
             String from,
@@ -55,12 +62,15 @@ public sealed interface Event {
             implements Event {}
 
     /** What went over a link since it was last told, and is not told as single messages. */
+    @JsonTypeName("flow")
     record Flow(String from, String to, Map<String, Long> kinds, long bytes) implements Event {}
 
     /** The members, as the node that knows best has them. */
+    @JsonTypeName("members")
     record Members(List<Member> members) implements Event {}
 
     /** All faults that hold now. */
+    @JsonTypeName("faults")
     record Faults(List<Fault> faults) implements Event {}
 
     /**
@@ -68,10 +78,12 @@ public sealed interface Event {
      *
      * @param value its beginning; empty when the key was deleted
      */
+    @JsonTypeName("key")
     record Key(long revision, String key, Optional<String> value, boolean leased)
             implements Event {}
 
     /** More keys have changed than are told one by one. */
+    @JsonTypeName("unlisted")
     record Unlisted(long keys) implements Event {}
 
     /**
@@ -80,12 +92,15 @@ public sealed interface Event {
      * @param rate 1, 0.1, 0.01, or 0 when it goes by hand
      * @param remark what a user should know of it, or why it cannot be changed
      */
+    @JsonTypeName("clock")
     record Clock(double rate, boolean changeable, String remark) implements Event {}
 
     /** One sentence on what happens now. */
+    @JsonTypeName("caption")
     record Caption(String text) implements Event {}
 
     /** A line of the time line; its node may be none. */
+    @JsonTypeName("moment")
     record Moment(Topic topic, Optional<String> node, String text) implements Event {}
 
     /**
@@ -98,6 +113,7 @@ public sealed interface Event {
      * @param why the point of the lesson, once it is finished
      * @param notice what the teacher has said
      */
+    @JsonTypeName("lesson")
     record Lesson(
             String name,
             String title,

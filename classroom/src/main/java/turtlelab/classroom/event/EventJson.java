@@ -9,7 +9,6 @@ import com.fasterxml.jackson.databind.MapperFeature;
 import com.fasterxml.jackson.databind.cfg.EnumFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.join.base.Json;
@@ -59,6 +58,6 @@ public final class EventJson {
     }
 
     private static String type(Class<?> form) {
-        return form.getSimpleName().toLowerCase(Locale.ROOT);
+        return WireNames.of(form);
     }
 }

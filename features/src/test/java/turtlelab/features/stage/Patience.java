@@ -9,7 +9,7 @@ import java.time.Duration;
  */
 public final class Patience {
 
-    private static final String FACTOR = "lab.patience";
+    private static final String FACTOR = "lab.timeoutFactor";
 
     private Patience() {}
 
@@ -24,7 +24,7 @@ public final class Patience {
     }
 
     private static int factor() {
-        var asked = System.getProperty(FACTOR, "1");
+        var asked = System.getProperty(FACTOR, System.getProperty("lab.patience", "1"));
         if (!asked.matches("[1-9][0-9]?")) {
             throw new IllegalStateException(
                     "-D%s=%s: use a whole number from 1 to 99".formatted(FACTOR, asked));

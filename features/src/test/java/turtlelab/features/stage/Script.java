@@ -27,7 +27,8 @@ record Script(int stage) {
     private static final int USUAL_STAGES =
             Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 3);
 
-    private static final int MOST_STAGES = Integer.getInteger("lab.stages", USUAL_STAGES);
+    private static final int MOST_STAGES =
+            Integer.getInteger("lab.parallelism", Integer.getInteger("lab.stages", USUAL_STAGES));
     private static final String LAN = "10.0.90.";
     private static final Set<String> OWN_LANS = Set.of(NetnsDriver.NAME, DockerDriver.NAME);
 
@@ -37,7 +38,7 @@ record Script(int stage) {
      */
     static int stages() {
         if (MOST_STAGES < 1) {
-            throw new IllegalStateException("-Dlab.stages=" + MOST_STAGES + ": use 1 or more");
+            throw new IllegalStateException("-Dlab.parallelism=" + MOST_STAGES + ": use 1 or more");
         }
         if (!driver().equals(LocalDriver.NAME)) {
             return 1;

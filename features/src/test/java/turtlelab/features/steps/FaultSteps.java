@@ -60,6 +60,7 @@ public final class FaultSteps {
     /**
      * A scenario whose fault this driver or engine cannot have is skipped, with labctl's reason.
      */
+    @When("the fault {string} is injected")
     @When("the fault {string} strikes")
     public void strikes(String fault) {
         var lab = Stage.theStage().lab();

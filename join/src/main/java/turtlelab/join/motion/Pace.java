@@ -37,4 +37,14 @@ public enum Pace {
     public String toString() {
         return name().toLowerCase(Locale.ROOT);
     }
+
+    /** The name in commands and messages. {@link #toString} is the name in JSON. */
+    public String label() {
+        return switch (this) {
+            case FULL -> "normal";
+            case TENTH -> "0.1x";
+            case HUNDREDTH -> "0.01x";
+            case HAND -> "manual";
+        };
+    }
 }

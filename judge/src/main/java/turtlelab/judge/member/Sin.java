@@ -11,15 +11,15 @@ public enum Sin {
     /** A put is acknowledged, and never sent. */
     LOST_WRITE,
     /** A put is done, and called refused. */
-    GHOST_WRITE,
+    FAILED_WRITE_APPLIED,
     /** A put is sent twice. */
-    DOUBLE_WRITE,
+    DUPLICATE_WRITE,
     /** A message of the watch is left out. */
     MISSING_EVENT,
     /** A lease is ended as soon as it has a key. */
-    EARLY_LEASE,
+    EARLY_LEASE_EXPIRY,
     /** The lock is granted without asking. */
-    SHARED_LOCK;
+    DOUBLE_LOCK;
 
     /** The member behind a proxy that commits this sin now and then. */
     public Member before(Member member) {

@@ -38,7 +38,7 @@ final class Sinner implements Member {
                     case GET -> read(request);
                     case PUT -> put(request);
                     case LOCK ->
-                            commits(Sin.SHARED_LOCK)
+                            commits(Sin.DOUBLE_LOCK)
                                     ? Reply.at(revision.get(), false, List.of())
                                     : member.send(request);
                     default -> member.send(request);
@@ -67,13 +67,15 @@ final class Sinner implements Member {
         if (!reply.answered()) {
             return reply;
         }
-        if (commits(Sin.DOUBLE_WRITE)) {
+        if (commits(Sin.DUPLICATE_WRITE)) {
             member.send(request);
         }
-        if (request.lease() != 0 && commits(Sin.EARLY_LEASE)) {
+        if (request.lease() != 0 && commits(Sin.EARLY_LEASE_EXPIRY)) {
             member.send(Request.withLease(Request.Verb.REVOKE, request.lease()));
         }
-        return commits(Sin.GHOST_WRITE) ? Reply.none(Reply.Outcome.FAILED, "no connection") : reply;
+        return commits(Sin.FAILED_WRITE_APPLIED)
+                ? Reply.none(Reply.Outcome.FAILED, "no connection")
+                : reply;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import turtlelab.ctl.EtcdctlMain;
 import turtlelab.ctl.setting.AddGuard;
@@ -168,7 +169,10 @@ public final class Labctl implements Session.Source, Caller {
             return ctl(List.of(words).subList(1, words.length));
         }
         var line = commandLine(Verbs.neededBy(words));
-        return line.execute(words.length == 0 ? new String[] {"help"} : VerbFirst.of(line, words));
+        return line.execute(
+                words.length == 0
+                        ? new String[] {"help"}
+                        : VerbFirst.of(line, LegacySpellings.translate(words)));
     }
 
     private int ctl(List<String> words) {
@@ -202,7 +206,7 @@ public final class Labctl implements Session.Source, Caller {
                 TlsFiles.NONE);
     }
 
-    private CommandLine commandLine(List<Class<?>> verbs) {
+    CommandLine commandLine(List<Class<?>> verbs) {
         var line = new CommandLine(this);
         // Only in a CommandLine of its own does a verb get its modelTransformer applied.
         verbs.forEach(verb -> line.addSubcommand(new CommandLine(verb)));
@@ -216,6 +220,8 @@ public final class Labctl implements Session.Source, Caller {
                                 ? CommandLine.Help.Ansi.ON
                                 : CommandLine.Help.Ansi.OFF));
         line.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
+        line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Verbs::listByTask);
         addSharedOptions(line);
         session.seat().map(Seating::defaults).ifPresent(line::setDefaultValueProvider);
         line.setExecutionStrategy(this::runAndEnrol);

@@ -3,6 +3,7 @@ package turtlelab.labctl.cli;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.HelpCommand;
 import turtlelab.labctl.cli.auto.AutoCommand;
@@ -46,53 +47,93 @@ import turtlelab.labctl.cli.view.ViewCommand;
 final class Verbs {
 
     /** In the order of the help. */
-    private static final List<Class<?>> ALL =
+    private static final List<Group> GROUPS =
             List.of(
-                    UpCommand.class,
-                    StartCommand.class,
-                    StopCommand.class,
-                    RestartCommand.class,
-                    DownCommand.class,
-                    InitCommand.class,
-                    StatusCommand.class,
-                    LabsCommand.class,
-                    KillCommand.class,
-                    PauseCommand.class,
-                    ResumeCommand.class,
-                    FaultCommand.class,
-                    CheckCommand.class,
-                    ViewCommand.class,
-                    TimeCommand.class,
-                    LessonCommand.class,
-                    IncidentCommand.class,
-                    RoomCommand.class,
-                    CertsCommand.class,
-                    ExecCommand.class,
-                    LogsCommand.class,
-                    ConfigCommand.class,
-                    DoctorCommand.class,
-                    AddCommand.class,
-                    ReplaceCommand.class,
-                    CompareCommand.class,
-                    QuorumCommand.class,
-                    WhatIfCommand.class,
-                    JoinCommand.class,
-                    DiscoveryCommand.class,
-                    DnsCommand.class,
-                    DnsClusterCommand.class,
-                    AutoCommand.class,
-                    BenchCommand.class,
-                    CtlCommand.class,
-                    InstallCommand.class,
-                    UninstallCommand.class,
-                    CompletionCommand.class,
-                    VersionCommand.class,
-                    HelpCommand.class);
+                    group(
+                            "Lab",
+                            InitCommand.class,
+                            UpCommand.class,
+                            StartCommand.class,
+                            StopCommand.class,
+                            RestartCommand.class,
+                            DownCommand.class),
+                    group(
+                            "Inspect",
+                            StatusCommand.class,
+                            LogsCommand.class,
+                            ExecCommand.class,
+                            ConfigCommand.class,
+                            DoctorCommand.class,
+                            LabsCommand.class,
+                            ViewCommand.class),
+                    group("Clients", CtlCommand.class, CertsCommand.class),
+                    group(
+                            "Faults",
+                            KillCommand.class,
+                            PauseCommand.class,
+                            ResumeCommand.class,
+                            FaultCommand.class,
+                            TimeCommand.class),
+                    group("Measure", CheckCommand.class, BenchCommand.class, CompareCommand.class),
+                    group(
+                            "Membership",
+                            AddCommand.class,
+                            ReplaceCommand.class,
+                            QuorumCommand.class,
+                            WhatIfCommand.class,
+                            JoinCommand.class,
+                            AutoCommand.class),
+                    group(
+                            "Discovery",
+                            DiscoveryCommand.class,
+                            DnsCommand.class,
+                            DnsClusterCommand.class),
+                    group(
+                            "Teaching",
+                            LessonCommand.class,
+                            IncidentCommand.class,
+                            RoomCommand.class),
+                    group(
+                            "Setup",
+                            InstallCommand.class,
+                            UninstallCommand.class,
+                            CompletionCommand.class,
+                            VersionCommand.class,
+                            HelpCommand.class));
+
+    private static final List<Class<?>> ALL =
+            GROUPS.stream().flatMap(it -> it.commands().stream()).toList();
 
     private static final List<Class<?>> ABOUT_ALL =
             List.of(HelpCommand.class, CompletionCommand.class, InstallCommand.class);
 
+    private record Group(String title, List<Class<?>> commands) {}
+
     private Verbs() {}
+
+    private static Group group(String title, Class<?>... commands) {
+        return new Group(title, List.of(commands));
+    }
+
+    /** The command list of {@code labctl help}, grouped by task. */
+    static String listByTask(CommandLine.Help help) {
+        var text = new StringBuilder();
+        for (var group : GROUPS) {
+            text.append("%n%s:%n".formatted(group.title()));
+            for (var command : group.commands()) {
+                var header =
+                        Objects.requireNonNull(command.getAnnotation(Command.class)).header()[0];
+                var row =
+                        CommandLine.Help.TextTable.forColumnWidths(
+                                help.colorScheme(),
+                                15,
+                                help.commandSpec().usageMessage().width() - 15);
+                row.addRowValues("  " + name(command), header.replace("%n", ""));
+                text.append(row);
+            }
+        }
+        return text.toString();
+    }
 
     static List<String> names() {
         return ALL.stream().map(Verbs::name).toList();

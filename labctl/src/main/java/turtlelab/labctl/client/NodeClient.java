@@ -31,8 +31,6 @@ public final class NodeClient {
 
     private static final JsonMapper JSON = new JsonMapper();
     private static final int OK = 200;
-    private static final int CREATED = 201;
-    private static final int NO_CONTENT = 204;
     private static final String NO_USER = "user name is empty";
 
     private final HttpClient http;
@@ -138,18 +136,26 @@ public final class NodeClient {
 
     /** The cluster's members as this node knows them, by ascending ID. */
     public Answer<List<Member>> members() {
-        return ask(request("/v2/members").GET(), expecting(OK, NodeClient::members));
+        var answer =
+                call(
+                        "/v3/cluster/member/list",
+                        Map.of(),
+                        json ->
+                                json.path("members")
+                                        .valueStream()
+                                        .map(NodeClient::v3Member)
+                                        .toList());
+        if (answer.found().isPresent()) {
+            return answer;
+        }
+        // Where v2 is on, it also serves learners and callers without credentials.
+        var v2 = ask(request("/v2/members").GET(), expecting(OK, NodeClient::members));
+        return v2.found().isPresent() ? v2 : answer;
     }
 
     /** Adds a voting member with this peer URL; the cluster counts it from now on. */
     public Answer<Member> addMember(String peerUrl) {
-        var body = JSON.valueToTree(Map.of("peerURLs", List.of(peerUrl))).toString();
-        var request =
-                request("/v2/members")
-                        .header("Content-Type", "application/json")
-                        .POST(BodyPublishers.ofString(body));
-        var answer = ask(request, expecting(CREATED, NodeClient::member));
-        return isForV3(answer) ? add(peerUrl, false) : answer;
+        return add(peerUrl, false);
     }
 
     /** Adds a member without a vote: the cluster's quorum stays as it is. */
@@ -184,10 +190,7 @@ public final class NodeClient {
 
     /** Takes a member out of the cluster for ever. */
     public Answer<Boolean> removeMember(String id) {
-        var answer = ask(request("/v2/members/" + id).DELETE(), expecting(NO_CONTENT, _ -> true));
-        return isForV3(answer)
-                ? call("/v3/cluster/member/remove", Map.of("ID", decimal(id)), _ -> true)
-                : answer;
+        return call("/v3/cluster/member/remove", Map.of("ID", decimal(id)), _ -> true);
     }
 
     /** Ends the alarm that a member's data differ; 0 stands for one that names nobody. */
@@ -226,14 +229,6 @@ public final class NodeClient {
 
     private static boolean wantsAUser(Answer<?> answer) {
         return answer instanceof Answer.Missing<?>(var why) && why.contains(NO_USER);
-    }
-
-    /** v2 has no user of v3; etcd does not say that this is why. */
-    private boolean isForV3(Answer<?> answer) {
-        return wantsAUser(answer)
-                || (!login.isEmpty()
-                        && answer instanceof Answer.Missing<?>(var why)
-                        && why.contains("Internal Server Error"));
     }
 
     private HttpRequest.Builder post(String path, Map<String, ?> body) {

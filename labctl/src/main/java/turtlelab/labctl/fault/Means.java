@@ -52,7 +52,11 @@ public record Means(LiveLab lab) {
         if (!allow(kind)) {
             return Optional.of(
                     "%s is not possible with %s on the driver %s; it is with %s"
-                            .formatted(kind, lab.lab().engine(), lab.lab().driver(), where(kind)));
+                            .formatted(
+                                    wish.spelling(),
+                                    lab.lab().engine(),
+                                    lab.lab().driver(),
+                                    where(kind)));
         }
         boolean byRelay =
                 kind.effect() == Kind.Effect.RELAY

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabFailure;
@@ -30,9 +31,12 @@ public record Shelf(Path folder) {
                     "long-pause",
                     "slow-disk",
                     "full-disk",
-                    "clocks-apart",
+                    "clock-skew",
                     "stale-reads",
-                    "sleepy-holder");
+                    "paused-lock-holder");
+
+    private static final Map<String, String> ALIASES =
+            Map.of("clocks-apart", "clock-skew", "sleepy-holder", "paused-lock-holder");
 
     public List<Script> shipped() {
         return SHIPPED.stream().map(this::script).toList();
@@ -42,7 +46,8 @@ public record Shelf(Path folder) {
         return ScriptText.read(name, text(name));
     }
 
-    public String text(String name) {
+    public String text(String given) {
+        var name = ALIASES.getOrDefault(given, given);
         try {
             if (SHIPPED.contains(name)) {
                 try (var in =

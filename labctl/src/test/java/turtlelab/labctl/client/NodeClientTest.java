@@ -102,7 +102,7 @@ class NodeClientTest {
 
     @Test
     void whatIsNoAnswerSaysWhy() {
-        answers("/v2/members", 500, "{\"message\":\"Internal Server Error\"}");
+        answers("/v3/cluster/member/list", 500, "{\"message\":\"Internal Server Error\"}");
         assertThat(reason(client.members())).contains("answered 500").contains("Internal");
         answers("/health", 200, "not json");
         assertThat(reason(client.health())).contains("not json");

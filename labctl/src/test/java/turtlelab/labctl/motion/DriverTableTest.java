@@ -63,7 +63,7 @@ class DriverTableTest {
         for (var kind : Kind.values()) {
             faults.computeIfAbsent(
                             row("", lab -> new Means(lab).allow(kind)), _ -> new ArrayList<>())
-                    .add("`" + kind + "`");
+                    .add("`" + kind.label() + "`");
         }
         faults.forEach((cells, kinds) -> rows.add("fault " + String.join(", ", kinds) + cells));
         return "| " + String.join(" |\n| ", rows) + " |\n";

@@ -47,7 +47,7 @@ final class FakeNode implements AutoCloseable {
         on("/v3/cluster/member/list", _ -> list(V3_MEMBER));
         on("/v3/cluster/member/add", this::add);
         on("/v3/cluster/member/promote", this::promote);
-        server.createContext("/v2/members/", this::remove);
+        on("/v3/cluster/member/remove", this::remove);
         server.start();
     }
 
@@ -151,11 +151,11 @@ final class FakeNode implements AutoCloseable {
         return matcher;
     }
 
-    private void remove(HttpExchange exchange) throws IOException {
-        var id = Long.parseLong(exchange.getRequestURI().getPath().replaceAll(".*/", ""), 16);
+    private String remove(String body) {
+        var id = Long.parseLong(only(NUMBER.matcher(body)).group());
         cluster.learners().removeIf(host -> cluster.id(host) == id);
         cluster.remove(id);
-        answer(exchange, 204, "");
+        return "{}";
     }
 
     private static void answer(HttpExchange exchange, int code, String json) throws IOException {

@@ -112,8 +112,9 @@ final class Hands {
         var id = chance.nextLong(1, Long.MAX_VALUE);
         await(
                 replica.execute(
-                        Asker.node(replica.state().accounts())
-                                .asks(new Command.GrantLease(id, Math.max(1, seconds)))));
+                        Command.sentBy(
+                                Asker.node(replica.state().accounts()),
+                                new Command.GrantLease(id, Math.max(1, seconds)))));
         return id;
     }
 

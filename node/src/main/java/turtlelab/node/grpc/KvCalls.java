@@ -114,7 +114,7 @@ final class KvCalls {
     }
 
     CompletableFuture<Reply<CompactionResponse>> compact(CompactionRequest request, Asker asker) {
-        return replica.execute(asker.asks(new Command.Compact(request.getRevision())))
+        return replica.execute(Command.sentBy(asker, new Command.Compact(request.getRevision())))
                 .thenCompose(
                         outcome ->
                                 request.getPhysical() && isDone(outcome)
@@ -152,7 +152,8 @@ final class KvCalls {
                 share ->
                         on(
                                 Weight.isLight(operation),
-                                replica.execute(asker.asks(new Command.Write(operation)), share),
+                                replica.execute(
+                                        Command.sentBy(asker, new Command.Write(operation)), share),
                                 outcome ->
                                         Reply.of(outcome, applied -> written(applied, message))));
     }

@@ -124,7 +124,7 @@ public final class Lessor implements AutoCloseable {
     }
 
     private CompletableFuture<Grant> grantAs(long id, long ttl, Asker asker) {
-        return replica.execute(asker.asks(new Command.GrantLease(id, ttl)))
+        return replica.execute(Command.sentBy(asker, new Command.GrantLease(id, ttl)))
                 .thenApply(outcome -> new Grant(id, ttl, outcome));
     }
 
@@ -142,7 +142,7 @@ public final class Lessor implements AutoCloseable {
 
     /** Ends a lease and deletes its keys. */
     public CompletableFuture<Outcome> revoke(long id, Asker asker) {
-        return replica.execute(asker.asks(new Command.RevokeLease(id)));
+        return replica.execute(Command.sentBy(asker, new Command.RevokeLease(id)));
     }
 
     /** Gives a lease its whole TTL again, on the leader. */

@@ -52,8 +52,9 @@ public final class AutoCompaction {
     private static Outcome compact(Replica replica, long revision) throws InterruptedException {
         try {
             return replica.execute(
-                            Asker.node(replica.state().accounts())
-                                    .asks(new Command.Compact(revision)))
+                            Command.sentBy(
+                                    Asker.node(replica.state().accounts()),
+                                    new Command.Compact(revision)))
                     .get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("the replica must not fail", e);

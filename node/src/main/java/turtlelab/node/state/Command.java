@@ -73,4 +73,9 @@ public sealed interface Command {
      * applied.
      */
     record Asked(Asker asker, Command command) implements Command {}
+
+    /** Wraps a command with the user who sent it. An anonymous command stays as it is. */
+    static Command sentBy(Asker user, Command command) {
+        return user.proof() == Asker.Proof.NONE ? command : new Asked(user, command);
+    }
 }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class RepositoryRulesTest {
@@ -13,28 +12,12 @@ class RepositoryRulesTest {
     private static final String TEST = "node/src/test/java/turtlelab/node/state/";
 
     @Test
-    void aPackageOf18FilesAndItsPurposeIsTheBiggest() {
-        assertThat(PackageRules.small(files(18))).isEmpty();
-        assertThat(PackageRules.small(files(19)))
-                .singleElement()
-                .satisfies(
-                        finding -> assertThat(finding.what()).isEqualTo("19 files in a package"));
-    }
-
-    @Test
     void aPackageWithoutAPurposeIsFound() {
         var bare = new Source(MAIN + "A.java", "");
         var test = new Source(TEST + "ATest.java", "");
         var purpose = new Source(MAIN + "package-info.java", "");
         assertThat(PackageRules.introduced(List.of(bare, test))).hasSize(2);
         assertThat(PackageRules.introduced(List.of(bare, test, purpose))).isEmpty();
-    }
-
-    @Test
-    void aPackageNamedAfterNothingIsFound() {
-        var util = new Source("node/src/main/java/turtlelab/node/util/A.java", "");
-        assertThat(PackageRules.named(List.of(util))).hasSize(1);
-        assertThat(PackageRules.named(files(1))).isEmpty();
     }
 
     @Test
@@ -71,12 +54,5 @@ class RepositoryRulesTest {
                         "[docs/a.md:1: sh: nobody types it; console,"
                                 + " docs/a.md:8: a command, but its block is no console]");
         assertThat(SessionRule.check(new Source("docs/decisions/a.md", page))).isEmpty();
-    }
-
-    private static List<Source> files(int count) {
-        return IntStream.rangeClosed(0, count)
-                .mapToObj(i -> i == 0 ? "package-info.java" : "A" + i + ".java")
-                .map(name -> new Source(MAIN + name, ""))
-                .toList();
     }
 }

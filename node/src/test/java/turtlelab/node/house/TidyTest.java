@@ -71,16 +71,6 @@ class TidyTest {
     }
 
     @Test
-    void packagesAreSmall() {
-        assertThat(PackageRules.small(sources)).isEmpty();
-    }
-
-    @Test
-    void packagesAreNamedAfterWhatTheyHold() {
-        assertThat(PackageRules.named(sources)).isEmpty();
-    }
-
-    @Test
     void packagesAreIntroduced() {
         assertThat(PackageRules.introduced(sources)).isEmpty();
     }

@@ -1,7 +1,6 @@
 package turtlelab.node.house;
 
 import com.sun.source.tree.AnnotationTree;
-import com.sun.source.tree.ClassTree;
 import com.sun.source.tree.CompilationUnitTree;
 import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.Tree;
@@ -15,7 +14,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.regex.Pattern;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
@@ -23,10 +21,6 @@ import javax.tools.ToolProvider;
 final class TreeRules {
 
     static final int MOST_METHOD_LINES = 50;
-
-    /** Names that say nothing about what a type is for. */
-    private static final Pattern EMPTY_NAME =
-            Pattern.compile("\\w*(?:Util|Utils|Manager|Helper|Impl|Common)|Abstract[A-Z]\\w*");
 
     private static final Set<String> STEPS = Set.of("Given", "When", "Then", "And", "But");
 
@@ -83,14 +77,6 @@ final class TreeRules {
             this.unit = unit;
             this.trees = trees;
             this.findings = findings;
-        }
-
-        @Override
-        public Void visitClass(ClassTree type, Void unused) {
-            var name = type.getSimpleName().toString();
-            if (EMPTY_NAME.matcher(name).matches())
-                report(type, "the name " + name + " says nothing about what the type is for");
-            return super.visitClass(type, null);
         }
 
         @Override

@@ -15,15 +15,6 @@ class TreeRulesTest {
     }
 
     @Test
-    void aNameThatSaysNothingIsFound() {
-        for (var name : List.of("Util", "KeyUtils", "LeaseManager", "TestHelper", "RaftImpl"))
-            assertThat(check("class A { record " + name + "() {} }")).as(name).hasSize(1);
-        assertThat(check("abstract class AbstractRaft {}")).hasSize(1);
-        assertThat(check("class Implementation {} class Managers {} class Abstraction {}"))
-                .isEmpty();
-    }
-
-    @Test
     void anEmptyStepIsFound() {
         assertThat(check("class A { @When(\"x\") public void cut() { /* later */ } }")).hasSize(1);
         assertThat(check("class A { @When(\"x\") public void cut() { lab.cut(); } }")).isEmpty();

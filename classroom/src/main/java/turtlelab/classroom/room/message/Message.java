@@ -1,6 +1,7 @@
 package turtlelab.classroom.room.message;
 
-import java.util.Locale;
+import com.fasterxml.jackson.annotation.JsonTypeName;
+import turtlelab.classroom.event.WireNames;
 import turtlelab.classroom.web.Refusal;
 
 /** All that leaves a learner's machine. Each is the JSON of one POST to its path. */
@@ -16,7 +17,7 @@ public sealed interface Message {
 
     /** Where messages of a kind go. */
     static String path(Class<? extends Message> kind) {
-        return "/seat/" + kind.getSimpleName().toLowerCase(Locale.ROOT);
+        return "/seat/" + WireNames.of(kind);
     }
 
     /**
@@ -24,6 +25,7 @@ public sealed interface Message {
      *
      * @param name empty for none
      */
+    @JsonTypeName("join")
     record Join(String code, String name) implements Message {
         public Join {
             code = Words.atMost(20, "the code", code);
@@ -42,6 +44,7 @@ public sealed interface Message {
      * @param seconds since the last step was met, or the lesson began
      * @param version of labctl
      */
+    @JsonTypeName("at")
     record At(
             String lesson,
             int step,
@@ -71,6 +74,7 @@ public sealed interface Message {
     }
 
     /** Raises or lowers the hand. */
+    @JsonTypeName("help")
     record Help(boolean raised, String text) implements Message {
         public Help {
             text = Words.atMost(200, "the question", text);
@@ -82,9 +86,11 @@ public sealed interface Message {
      *
      * @param after the number of the last one that has arrived, else 0
      */
+    @JsonTypeName("listen")
     record Listen(long after) implements Message {}
 
     /** Gives the seat up. */
+    @JsonTypeName("leave")
     record Leave(String reason) implements Message {
         public Leave {
             reason = Words.atMost(200, "the reason", reason);

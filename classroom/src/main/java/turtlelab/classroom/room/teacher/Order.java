@@ -1,7 +1,8 @@
 package turtlelab.classroom.room.teacher;
 
+import com.fasterxml.jackson.annotation.JsonTypeName;
 import java.util.List;
-import java.util.Locale;
+import turtlelab.classroom.event.WireNames;
 import turtlelab.classroom.room.roll.Csv;
 import turtlelab.classroom.room.roll.Roll;
 import turtlelab.classroom.room.roll.Row;
@@ -17,7 +18,7 @@ public sealed interface Order {
 
     /** The last part of its path. */
     static String name(Class<? extends Order> kind) {
-        return kind.getSimpleName().toLowerCase(Locale.ROOT);
+        return WireNames.of(kind);
     }
 
     /** The room at one moment, and how to join it. */
@@ -30,6 +31,7 @@ public sealed interface Order {
     record Done(int seats) {}
 
     /** Asks for the roll. */
+    @JsonTypeName("show")
     record Show() implements Order {
         @Override
         public Shown carryOut(Roll roll, String address) {
@@ -38,6 +40,7 @@ public sealed interface Order {
     }
 
     /** Asks for it as CSV. */
+    @JsonTypeName("export")
     record Export() implements Order {
         @Override
         public Exported carryOut(Roll roll, String address) {
@@ -46,6 +49,7 @@ public sealed interface Order {
     }
 
     /** A message to one seat, or to {@link Roll#EVERYBODY}. */
+    @JsonTypeName("say")
     record Say(int seat, String text) implements Order {
         @Override
         public Done carryOut(Roll roll, String address) {
@@ -54,6 +58,7 @@ public sealed interface Order {
     }
 
     /** Asks one seat to begin its lesson anew. */
+    @JsonTypeName("reset")
     record Reset(int seat) implements Order {
         @Override
         public Done carryOut(Roll roll, String address) {
@@ -63,6 +68,7 @@ public sealed interface Order {
     }
 
     /** Takes a hand down. */
+    @JsonTypeName("lower")
     record Lower(int seat) implements Order {
         @Override
         public Done carryOut(Roll roll, String address) {
@@ -72,6 +78,7 @@ public sealed interface Order {
     }
 
     /** Ends one seat, or those of {@link Roll#EVERYBODY}. */
+    @JsonTypeName("dismiss")
     record Dismiss(int seat, String reason) implements Order {
         @Override
         public Done carryOut(Roll roll, String address) {

@@ -14,7 +14,7 @@ import turtlelab.labctl.lab.action.Certify;
 
 /** {@code labctl certs spoil}. */
 @Command(
-        name = "spoil",
+        name = "invalidate",
         header = "Put a wrong certificate in the place of a good one.",
         description = "`labctl doctor` finds it, `labctl certs renew` heals it.",
         footer = {

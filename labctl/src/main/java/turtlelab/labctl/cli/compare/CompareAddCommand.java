@@ -26,7 +26,7 @@ final class CompareAddCommand implements Callable<Integer> {
     @Mixin private final CompareOptions options = new CompareOptions();
 
     @Option(
-            names = "--hesitate",
+            names = "--start-delay",
             paramLabel = "DURATION",
             defaultValue = "2s",
             description =
@@ -35,7 +35,7 @@ final class CompareAddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var hesitation = Given.duration("--hesitate", hesitate);
+        var hesitation = Given.duration("--start-delay", hesitate);
         options.print(
                 (engine, heap, progress) ->
                         new Additions(engine, heap, hesitation, progress).run());

@@ -26,7 +26,7 @@ final class CompareStartCommand implements Callable<Integer> {
     @Mixin private final CompareOptions options = new CompareOptions();
 
     @Option(
-            names = "--apart",
+            names = "--stagger",
             paramLabel = "DURATION",
             defaultValue = "2s",
             description = "From one start to the next (${DEFAULT-VALUE}).")
@@ -41,7 +41,7 @@ final class CompareStartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var pause = Given.duration("--apart", apart);
+        var pause = Given.duration("--stagger", apart);
         if (nodes != 3 && nodes != 5 && nodes != 7) {
             throw Given.wrong("--nodes %d: use 3, 5 or 7".formatted(nodes));
         }

@@ -14,7 +14,6 @@ import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.fault.Faults;
 import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.fault.kind.Kind;
-import turtlelab.labctl.fault.kind.Misspoken;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl fault heal}. */
@@ -73,7 +72,7 @@ final class FaultHealCommand implements Callable<Integer> {
                     "name numbers of `labctl fault list`, or one kind and one node: `labctl fault"
                             + " heal delay turtle1`");
         }
-        var kind = Misspoken.oneOf("fault", words.getFirst(), List.of(Kind.values()));
+        var kind = Kind.parse(words.getFirst());
         var node = lab.lab().node(words.getLast()).name();
         return it -> it.kind() == kind && it.centresOn(node);
     }

@@ -76,7 +76,7 @@ final class FaultListCommand implements Callable<Integer> {
         var places = new LinkedHashMap<String, List<String>>();
         for (var kind : Kind.values()) {
             table.row(kind.usage(), kind.meaning(), means.allow(kind) ? "yes" : "no");
-            places.computeIfAbsent(Means.where(kind), _ -> new ArrayList<>()).add(kind.toString());
+            places.computeIfAbsent(Means.where(kind), _ -> new ArrayList<>()).add(kind.label());
             all.addObject()
                     .put("kind", kind.toString())
                     .put("usage", kind.usage())

@@ -55,7 +55,7 @@ final class RecordOptions {
     private int clients = 2;
 
     @Option(
-            names = "--sin",
+            names = "--inject-anomaly",
             paramLabel = "NAME",
             description =
                     "Break a promise on purpose, in the recorder's own proxy:"

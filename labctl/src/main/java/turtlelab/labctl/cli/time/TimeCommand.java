@@ -78,11 +78,11 @@ public final class TimeCommand implements Callable<Integer> {
         if (word == null) {
             return _ -> List.of();
         }
-        if (word.equals("go")) {
+        if (word.equals("deliver") || word.equals("go")) {
             var which = number();
             return keeper -> keeper.go(which);
         }
-        if (word.equals("lose")) {
+        if (word.equals("drop") || word.equals("lose")) {
             long which = number().orElseThrow(() -> Given.wrong("lose which message? " + LISTED));
             return keeper -> keeper.lose(which);
         }
@@ -96,7 +96,7 @@ public final class TimeCommand implements Callable<Integer> {
     private static Step setting(String word) {
         var pace =
                 Stream.of(Pace.values())
-                        .filter(it -> it.toString().equals(word))
+                        .filter(it -> it.label().equals(word) || it.toString().equals(word))
                         .findFirst()
                         .orElseThrow(() -> Given.wrong("time %s: use %s".formatted(word, WORDS)));
         return keeper -> {

@@ -1,6 +1,9 @@
 package turtlelab.labctl.fault.kind;
 
+import java.util.HashMap;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /** Every kind of fault. */
 public enum Kind {
@@ -68,7 +71,7 @@ public enum Kind {
 
     /** How it is written, with the amount that it has where none is said. */
     public String usage() {
-        return (this + " " + usage).strip();
+        return (label() + " " + usage).strip();
     }
 
     String usualAmount() {
@@ -107,5 +110,27 @@ public enum Kind {
     @Override
     public String toString() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** The name in help and manual. {@link #toString} is the name in JSON, and is accepted too. */
+    public String label() {
+        return switch (this) {
+            case FLIP_BYTE -> "corrupt-wal";
+            case CUT_TAIL -> "truncate-wal";
+            case STARVE -> "cpu-throttle";
+            case CLOCK_JUMP -> "clock-strobe";
+            default -> toString();
+        };
+    }
+
+    /** The kind with this name or alias; throws {@link Misspoken} if there is none. */
+    public static Kind parse(String name) {
+        var aliases = new HashMap<>(Map.of("latency", DELAY, "reset-peer", RESET)); // Toxiproxy's
+        Stream.of(values()).forEach(it -> aliases.put(it.toString(), it));
+        var kind = aliases.get(name.toLowerCase(Locale.ROOT));
+        var labels = Stream.of(values()).map(Kind::label).toList();
+        return kind != null
+                ? kind
+                : values()[labels.indexOf(Misspoken.oneOf("fault", name, labels))];
     }
 }

@@ -19,7 +19,11 @@ import java.util.stream.Stream;
  * @param options by their names without dashes; a switch has an empty value
  */
 public record Wish(
-        Kind kind, List<List<String>> groups, String amount, Map<String, String> options) {
+        Kind kind,
+        String spelling,
+        List<List<String>> groups,
+        String amount,
+        Map<String, String> options) {
 
     private static final List<String> OPTIONS =
             List.of("for", "every", "jitter", "one-way", "clients", "force");
@@ -32,16 +36,22 @@ public record Wish(
     public static Wish parse(String text) {
         var parts = List.of(OPTION.split(text.strip().toLowerCase(Locale.ROOT), -1));
         var head = (parts.getFirst() + " ").split("\\s", 2);
-        var kind = Misspoken.oneOf("fault", head[0], List.of(Kind.values()));
+        var kind = Kind.parse(head[0]);
         var amount = AMOUNT.matcher(head[1]);
         var wish =
                 kind.measure() != Measure.NONE && amount.find()
                         ? new Wish(
                                 kind,
+                                head[0],
                                 groupsIn(AMOUNT.matcher(head[1]).replaceFirst("")),
                                 amount.group(),
                                 optionsIn(parts))
-                        : new Wish(kind, groupsIn(head[1]), kind.usualAmount(), optionsIn(parts));
+                        : new Wish(
+                                kind,
+                                head[0],
+                                groupsIn(head[1]),
+                                kind.usualAmount(),
+                                optionsIn(parts));
         wish.check();
         return wish;
     }
@@ -91,7 +101,7 @@ public record Wish(
                     default -> value.isEmpty();
                 };
         if (!fits) {
-            throw new Misspoken("%s takes no --%s %s".formatted(kind, name, value).strip());
+            throw new Misspoken("%s takes no --%s %s".formatted(spelling, name, value).strip());
         }
         if (name.equals("one-way")) {
             Misspoken.oneOf("direction", value, List.of("in", "out"));
@@ -100,7 +110,7 @@ public record Wish(
 
     Fault.Dose dose() {
         return new Fault.Dose(
-                kind.measure().read(kind.toString(), amount),
+                kind.measure().read(spelling, amount),
                 millis("jitter", Measure.TIME).orElse(0L),
                 millis("every", Measure.LENGTH).orElse(2_000L));
     }
@@ -137,7 +147,7 @@ public record Wish(
         var words =
                 new ArrayList<>(
                         List.of(
-                                kind.toString(),
+                                spelling,
                                 nodes.stream()
                                         .map(it -> String.join(",", it))
                                         .collect(Collectors.joining(" | ")),

@@ -226,7 +226,7 @@ public final class AccountCalls {
     private <A extends Message> CompletableFuture<Reply<A>> change(
             AccountChange change, Asker asker, A empty) {
         return guard.replica()
-                .execute(asker.asks(new Command.ChangeAccounts(change)))
+                .execute(Command.sentBy(asker, new Command.ChangeAccounts(change)))
                 .thenApply(outcome -> Reply.of(outcome, _ -> headed(empty)));
     }
 

@@ -76,7 +76,7 @@ public final class LockCalls {
         }
         var delete = new Operation.Delete(KeyRange.single(key), false);
         return guard.replica()
-                .execute(asker.asks(new Command.Write(delete)))
+                .execute(Command.sentBy(asker, new Command.Write(delete)))
                 .thenApply(
                         outcome ->
                                 Reply.of(

@@ -255,7 +255,7 @@ public final class Queues implements AutoCloseable {
     }
 
     private CompletableFuture<Outcome> write(Operation operation) {
-        return replica.execute(asker.asks(new Command.Write(operation)));
+        return replica.execute(Command.sentBy(asker, new Command.Write(operation)));
     }
 
     private static @Nullable KvResult done(Outcome outcome) {

@@ -1,7 +1,5 @@
 package turtlelab.node.state.auth;
 
-import turtlelab.node.state.Command;
-
 /**
  * Whose a request is.
  *
@@ -32,10 +30,5 @@ public record Asker(Proof proof, String name, long revision) {
     /** The same in a call that lasts, and that others' accounts are not to end. */
     public Asker lasting() {
         return proof == Proof.JWT ? new Asker(Proof.LOGIN, name, revision) : this;
-    }
-
-    /** A command in his name. */
-    public Command asks(Command command) {
-        return proof == Proof.NONE ? command : new Command.Asked(this, command);
     }
 }

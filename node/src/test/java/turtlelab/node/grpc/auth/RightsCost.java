@@ -85,7 +85,7 @@ final class RightsCost {
 
     private CompletableFuture<Reply<Void>> judgeOnEachMember(Command put, Asker asker) {
         for (int member = 0; member < MEMBERS; member++) {
-            if (guard.refusal(asker, Demand.of(asker.asks(put))).isPresent()) {
+            if (guard.refusal(asker, Demand.of(Command.sentBy(asker, put))).isPresent()) {
                 throw new IllegalStateException("alice was refused");
             }
         }

@@ -63,8 +63,12 @@ class AccountStoreTest {
                 var change = change(chance);
                 var before = all(store);
                 var command =
-                        new Asker(List.of(Asker.Proof.values()).get(chance.nextInt(6)), "ann", i)
-                                .asks(new Command.ChangeAccounts(change));
+                        Command.sentBy(
+                                new Asker(
+                                        List.of(Asker.Proof.values()).get(chance.nextInt(6)),
+                                        "ann",
+                                        i),
+                                new Command.ChangeAccounts(change));
                 assertThat(CommandCodec.decode(CommandCodec.encode(id, command)).command())
                         .isEqualTo(command);
                 store.apply(change).ifPresent(_ -> assertThat(all(store)).isEqualTo(before));
