@@ -23,7 +23,7 @@ steps:
       - labctl check --faults split-brain --recovery 10s --history {scratch}/kept.jsonl
   - name: broken
     predict:
-      ask: Some reads get an old answer. Does the promise "Every answer is true at its revision" hold?
+      ask: Some reads get an old answer. Does the guarantee "Read consistency" (every response matches the data at its revision) hold?
       answers: ["yes", "no"]
       right: "yes"
       because: >-

@@ -6,7 +6,7 @@ import { Frames } from "../../main/resources/turtlelab/classroom/page/model/fram
 import { Journal } from "../../main/resources/turtlelab/classroom/page/model/journal.js";
 import { Playhead } from "../../main/resources/turtlelab/classroom/page/model/playhead.js";
 import { ServerClock } from "../../main/resources/turtlelab/classroom/page/model/server-clock.js";
-import { patienceLeft } from "../../main/resources/turtlelab/classroom/page/model/state.js";
+import { timerLeft } from "../../main/resources/turtlelab/classroom/page/model/state.js";
 import { strips } from "../../main/resources/turtlelab/classroom/page/model/strips.js";
 import { waiting, walking } from "../../main/resources/turtlelab/classroom/page/model/traffic.js";
 import { turtles } from "../../main/resources/turtlelab/classroom/page/model/turtles.js";
@@ -56,10 +56,10 @@ test("what is older than ten minutes is forgotten, but not what it led to", () =
   assert.equal(journal.stateAt(journal.begin).roles.get("a").role, "leader");
 });
 
-test("of a node that is not heard neither role nor log is shown", () => {
+test("an unresponsive node shows neither role nor log", () => {
   const journal = lab(log("a", 1, 1, 1), node(5, "a", "unknown"));
   assert.equal(turtles(journal.latest)[0].role, undefined);
-  assert.equal(strips(journal.latest).rows[0].instead, "not known: not heard");
+  assert.equal(strips(journal.latest).rows[0].instead, "unknown: no response");
   assert.equal(turtles(journal.stateAt(4))[0].word, "leader");
 });
 
@@ -80,19 +80,19 @@ test("beyond the commit of a node that tells no more, nothing is known", () => {
   assert.deepEqual(stages(journal, 0), ["applied", "applied", "untold", "untold"]);
 });
 
-test("patience runs out at the rate of the clock", () => {
+test("the election timer runs at the rate of the clock", () => {
   const told = { type: "patience", at: 0, name: "b", left: 1000, length: 1000 };
   const journal = lab(told, clock(200, 0.1), clock(1200, 0));
-  assert.equal(patienceLeft(journal.stateAt(100), "b", 100), 0.9);
-  assert.equal(patienceLeft(journal.latest, "b", 99_000), 0.7);
+  assert.equal(timerLeft(journal.stateAt(100), "b", 100), 0.9);
+  assert.equal(timerLeft(journal.latest, "b", 99_000), 0.7);
 });
 
-test("the time line tells reigns, a rival and an absence", () => {
+test("the timeline shows leaders, a stale leader and an outage", () => {
   const journal = lab(role(10, "b", "leader", 2), node(20, "a", "stopped"));
   assert.deepEqual(journal.chronicle.spans.map(({ text, from, to }) => [text, from, to]), [
     ["a leads, term 1", 0, 10],
     ["b leads, term 2", 10, Infinity],
-    ["a also says that it leads", 10, 20],
+    ["a also claims to lead", 10, 20],
     ["a stopped", 20, Infinity],
   ]);
 });
@@ -103,7 +103,7 @@ test("a slow message is half way after half of its time", () => {
   assert.deepEqual(walking(journal, 1700), []);
 });
 
-test("a held message waits until its fate is told", () => {
+test("a held message waits until it is delivered or dropped", () => {
   const journal = lab(clock(0, 0), message(1, 7, "held"), message(9000, 7, "lost"));
   assert.equal(waiting(journal.stateAt(8000)).length, 1);
   assert.deepEqual(waiting(journal.latest), []);

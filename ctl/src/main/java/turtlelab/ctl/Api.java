@@ -12,7 +12,9 @@ import turtlelab.ctl.v2.call.V2Flags;
 import turtlelab.ctl.v3.V3Flags;
 import turtlelab.ctl.v3.V3Verb;
 
-/** Which of etcd's two languages a command line is in. */
+/**
+ * The etcd API version that a command line uses.
+ */
 enum Api {
     V2,
     V3;
@@ -38,7 +40,9 @@ enum Api {
                     "role grant",
                     "role revoke");
 
-    /** What {@code ETCDCTL_API} says; nothing when it says nothing. */
+    /**
+ * Returns the version in {@code ETCDCTL_API}, if set.
+ */
     static Optional<Api> chosen(Map<String, String> environment) {
         var chosen = environment.getOrDefault("ETCDCTL_API", "");
         return switch (chosen) {
@@ -50,11 +54,10 @@ enum Api {
     }
 
     /**
-     * What the form of a command line tells.
-     *
-     * @param words all of it
-     * @param commands those of its words that are no flags
-     */
+ * Infers the version from the command line.
+ * @param words all arguments
+ * @param commands the arguments that are not flags
+ */
     static Api ofForm(List<String> words, List<String> commands) {
         var verb = String.join(" ", commands.stream().limit(1).toList());
         var twoWords = String.join(" ", commands.stream().limit(2).toList());

@@ -9,7 +9,9 @@ import turtlelab.ctl.v2.call.V2Flags;
 import turtlelab.ctl.v3.V3Flags;
 import turtlelab.ctl.v3.V3Verb;
 
-/** Finds the command among flags of which it is not yet known whose they are. */
+/**
+ * A scanner that finds the command before it is known which flags are valid.
+ */
 final class Commands {
 
     private Commands() {}

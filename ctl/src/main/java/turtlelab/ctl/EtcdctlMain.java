@@ -23,7 +23,9 @@ import turtlelab.ctl.v3.V3Verb;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 
-/** The program in etcdctl's clothes: {@code labctl ctl …} and {@code bin/etcdctl …}. */
+/**
+ * The entry point of the etcdctl-compatible client: {@code labctl ctl …} and {@code bin/etcdctl …}.
+ */
 public final class EtcdctlMain {
 
     private static final int INTERRUPTED = 130;
@@ -47,9 +49,8 @@ public final class EtcdctlMain {
     }
 
     /**
-     * Runs one etcdctl command line under a guard, for which {@code member add} has one flag more:
-     * {@code --force} does without it.
-     */
+ * Runs one etcdctl command line with a quorum guard, which {@code member add --force} skips.
+ */
     public static int runGuarded(List<String> words, Setting setting) {
         var own = new ArrayList<>(words);
         var adds = Commands.of(words).stream().limit(2).toList().equals(List.of("member", "add"));
@@ -131,7 +132,9 @@ public final class EtcdctlMain {
         }
     }
 
-    /** A word that has only commands below it, of which none was called. */
+    /**
+ * Handles a command group that was called without a known subcommand.
+ */
     private void v2Group(List<String> called) {
         var group = V2Verb.group(called.getFirst());
         if (group.isEmpty() || (called.size() > 1 && !isHelp(called.get(1)))) {
@@ -169,7 +172,9 @@ public final class EtcdctlMain {
         }
     }
 
-    /** A command that has only commands below it, of which none, or an unknown one, was called. */
+    /**
+ * Whether a command group was called without a known subcommand.
+ */
     private static boolean isGroup(List<String> called) {
         return Stream.of(V3Verb.values())
                 .anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
@@ -179,7 +184,9 @@ public final class EtcdctlMain {
         return word.equals("help");
     }
 
-    /** Help for who called no command, unless the flags are wrong. */
+    /**
+ * Prints help when no command was given, and fails if the flags are invalid.
+ */
     private void overview(List<String> words, Consumer<List<String>> parser, String beforeError) {
         Help.overview(streams.out());
         if (asksForHelp(words)) {

@@ -8,17 +8,19 @@ import turtlelab.ctl.v2.call.V2Flags;
 import turtlelab.ctl.v3.V3Flags;
 import turtlelab.ctl.v3.V3Verb;
 
-/** What {@code --help} says. */
+/**
+ * The output of {@code --help}.
+ */
 final class Help {
 
     private static final String OVERVIEW =
             """
-            Speaks etcdctl's language to an etcd-compatible cluster.
+            An etcdctl-compatible client for any etcd-compatible cluster.
 
             Usage: etcdctl [flags] COMMAND [arguments]      (or: labctl ctl ...)
 
             Commands of the v2 API:
-              cluster-health                 how every member is, and the cluster
+              cluster-health                 health of each member and the cluster
               set KEY VALUE    mk KEY VALUE  update KEY VALUE
               rm KEY           ls [DIR]      mkdir, rmdir, setdir, updatedir DIR
               watch KEY [--forever]          exec-watch KEY COMMAND
@@ -68,7 +70,9 @@ final class Help {
         flags(verb.flags(), V3Flags.GLOBAL, out);
     }
 
-    /** The commands below one word. */
+    /**
+ * Prints the subcommands of a group.
+ */
     static void of(List<V2Verb> group, PrintStream out) {
         group.forEach(it -> usage(it.words() + " [flags] " + it.arguments(), out));
     }

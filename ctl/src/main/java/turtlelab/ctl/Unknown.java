@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.join.base.Spelling;
 
-/** Commands that etcdctl does not know, and the one that cannot exist here. */
+/**
+ * The errors for unknown commands and for the unsupported {@code migrate}.
+ */
 final class Unknown {
 
     private static final int NEAR = 2;
@@ -43,12 +45,16 @@ final class Unknown {
 
     private Unknown() {}
 
-    /** Why a v2 command cannot be done. */
+    /**
+ * Returns the error for an unknown v2 command.
+ */
     static CtlFailure v2(String verb) {
         return new CtlFailure(3, "No help topic for '" + verb + "'");
     }
 
-    /** Why a v3 command cannot be done. */
+    /**
+ * Returns the error for an unknown v3 command.
+ */
     static CtlFailure v3(String verb) {
         if (verb.equals("migrate")) {
             return new CtlFailure(1, MIGRATE);

@@ -1,4 +1,6 @@
-/** etcdctl's language, v2 and v3, spoken to any etcd-compatible cluster. */
+/**
+ * An etcdctl-compatible client, v2 and v3, for any etcd-compatible cluster.
+ */
 @NullMarked
 package turtlelab.ctl;
 

@@ -18,7 +18,9 @@ import turtlelab.ctl.v2.V2Verb;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 
-/** What {@code cluster-health} says, line by line. */
+/**
+ * The output of {@code cluster-health}, line by line.
+ */
 class ClusterHealthTest {
 
     private static final String UNUSED = "http://127.9.2.9:1";

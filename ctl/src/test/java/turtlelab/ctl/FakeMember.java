@@ -12,12 +12,16 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** A member's HTTP side that says what it is told to say, and remembers what it was asked. */
+/**
+ * A fake HTTP member that returns stubbed responses and records requests.
+ */
 final class FakeMember implements AutoCloseable {
 
     private static final String HOST = "127.9.2.1";
 
-    /** A prepared answer. */
+    /**
+ * A stubbed response.
+ */
     private record Said(int status, String body) {}
 
     private final HttpServer server;
@@ -38,13 +42,17 @@ final class FakeMember implements AutoCloseable {
         return "http://" + HOST + ":" + server.getAddress().getPort();
     }
 
-    /** Prepares an answer to a request such as {@code GET /health}. */
+    /**
+ * Stubs the response to a request such as {@code GET /health}.
+ */
     FakeMember says(String request, int status, String body) {
         answers.put(request, new Said(status, body));
         return this;
     }
 
-    /** The requests so far, with their bodies behind a blank. */
+    /**
+ * The requests so far, each followed by a space and its body.
+ */
     List<String> asked() {
         return List.copyOf(asked);
     }

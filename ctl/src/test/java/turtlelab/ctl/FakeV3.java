@@ -22,7 +22,9 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A member's gRPC side: one key, {@code one = uno}, unless it is told to fail. */
+/**
+ * A fake gRPC member with one key, {@code one = uno}, unless it is set to fail.
+ */
 final class FakeV3 implements AutoCloseable {
 
     private static final String HOST = "127.9.2.2";
@@ -56,7 +58,9 @@ final class FakeV3 implements AutoCloseable {
         return new FakeV3(Optional.empty());
     }
 
-    /** One that has no leader and answers every call so. */
+    /**
+ * Returns a leaderless member that fails every call with this status.
+ */
     static FakeV3 failing(Status status) {
         return new FakeV3(Optional.of(status));
     }

@@ -25,7 +25,9 @@ import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Streams;
 import turtlelab.join.base.Thorough;
 
-/** Mirrors within one real etcd, from one prefix to another; the original makes one beside ours. */
+/**
+ * Mirrors between prefixes of one real etcd, side by side with the real etcdctl.
+ */
 class MirrorTest {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");

@@ -17,10 +17,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import turtlelab.join.base.Streams;
 
-/** What a run of an etcdctl left. */
+/**
+ * The result of an etcdctl run.
+ */
 public record Ran(int exitCode, String out, String err) {
 
-    /** No command that is compared takes as long. */
+    /**
+ * Longer than any compared command takes.
+ */
     private static final Duration LIMIT = Duration.ofSeconds(90);
 
     /** Runs ours, in this process. */

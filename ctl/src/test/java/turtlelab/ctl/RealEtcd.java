@@ -50,7 +50,9 @@ public record RealEtcd(EtcdProcess process, String url) implements AutoCloseable
         return etcd;
     }
 
-    /** One that this process has not named before: its server may not be listening yet. */
+    /**
+ * Returns a URL not handed out before, since an earlier one may not be bound yet.
+ */
     public static String freeUrl() {
         return Stream.generate(RealEtcd::freePort)
                 .limit(100)

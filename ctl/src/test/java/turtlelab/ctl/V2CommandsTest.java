@@ -9,7 +9,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The second seed's walk, and what must not happen on the way. */
+/**
+ * The v2 key and member commands, with their failure cases.
+ */
 class V2CommandsTest {
 
     private static final String MISSING =

@@ -76,7 +76,7 @@ class V2WatchTest {
 
     @Test
     void anAnswerThatEndsEmptyIsAskedForAgainBehindTheIndexOfItsHead() {
-        member.says(watch(0), 200, ""); // the head says index 7
+        member.says(watch(0), 200, ""); // the header has index 7
         member.says(watch(8), 200, event("set", "new", 9));
         assertThat(run("watch", "k").out()).isEqualTo("new\n");
     }
@@ -116,7 +116,7 @@ class V2WatchTest {
     void ctrlCEndsAWatchForEverWell() throws IOException, InterruptedException {
         assumeTrue(canHearCtrlC(), "Skipped: env does not know --default-signal");
         member.says(watch(0), 200, event("set", "new", 9));
-        member.says(watch(10), 200, ""); // is asked for ever
+        member.says(watch(10), 200, ""); // polled forever
         var endless = process("watch", "--forever", "k");
         try (var out = new BufferedReader(new InputStreamReader(endless.getInputStream(), UTF_8))) {
             assertThat(out.readLine()).isEqualTo("new");
@@ -138,7 +138,7 @@ class V2WatchTest {
         var command =
                 new ArrayList<>(
                         List.of(
-                                "env", // whoever is started in the background ignores Ctrl-C
+                                "env", // a background process ignores SIGINT
                                 "--default-signal=INT",
                                 java,
                                 "-XX:TieredStopAtLevel=1",
@@ -153,7 +153,9 @@ class V2WatchTest {
         return builder.start();
     }
 
-    /** Only a process of its own hears Ctrl-C. */
+    /**
+ * A separate process, so that it can receive SIGINT.
+ */
     static final class AsAProcess {
         public static void main(String... words) {
             System.exit(EtcdctlMain.run(List.of(words), Streams.ofProcess(), System.getenv()));

@@ -1,2 +1,4 @@
-/** etcdctl's clothes, tried on against fakes and against the original. */
+/**
+ * Tests of the client against fakes and against the real etcdctl.
+ */
 package turtlelab.ctl;

@@ -13,10 +13,14 @@ import turtlelab.drivers.netns.NetnsDriver;
 import turtlelab.drivers.netns.Requirements;
 import turtlelab.drivers.vagrant.VagrantDriver;
 
-/** The drivers that this labctl has, by name. */
+/**
+ * A factory that opens drivers by name.
+ */
 public final class Drivers {
 
-    /** Their names and what they are, for a sentence. */
+    /**
+ * The driver names with short descriptions, for messages.
+ */
     public static final String NAMES =
             "local (processes), netns (network namespaces, root), docker (containers, also"
                     + " podman's), vagrant (virtual machines), cloud (instances)";
@@ -24,10 +28,9 @@ public final class Drivers {
     private Drivers() {}
 
     /**
-     * The driver of this name, keeping its things in this folder.
-     *
-     * @throws LabFailure when there is none of this name
-     */
+ * Opens the named driver, which keeps its state in the given directory.
+ * @throws LabFailure if the name is unknown
+ */
     public static Driver open(String name, Path state) {
         return switch (name) {
             case LocalDriver.NAME -> new LocalDriver(state);
@@ -40,11 +43,10 @@ public final class Drivers {
     }
 
     /**
-     * What this machine lacks for the driver, with its cure; empty when it lacks nothing.
-     *
-     * @param environment of this process, whose {@code PATH} is looked at
-     * @throws LabFailure when there is no driver of this name
-     */
+ * Returns a requirement that this host does not meet, with its fix; empty if all are met.
+ * @param environment supplies the {@code PATH} to search
+ * @throws LabFailure if the name is unknown
+ */
     public static Optional<String> lacking(String name, Map<String, String> environment) {
         return switch (name) {
             case LocalDriver.NAME -> Optional.empty();

@@ -1,4 +1,6 @@
-/** Where the nodes of a lab live: each driver by its name. */
+/**
+ * Lookup by name of the drivers, which determine where a lab's nodes run.
+ */
 @NullMarked
 package turtlelab.drivers;
 

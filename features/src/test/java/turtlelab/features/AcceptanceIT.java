@@ -9,9 +9,7 @@ import org.junit.platform.suite.api.SelectPackages;
 import org.junit.platform.suite.api.Suite;
 
 /**
- * The one runner of all scenarios. {@code -Dlab.engine=etcd} runs them on the real etcd, {@code
- * -Dcucumber.filter.name=…} runs some. Features are played side by side ({@code
- * junit-platform.properties}), the scenarios of one in order.
+ * The runner of all scenarios. {@code -Dlab.engine=etcd} runs them on real etcd, {@code -Dcucumber.filter.name=…} selects some. Features run in parallel ({@code junit-platform.properties}), the scenarios of each sequentially.
  */
 @Suite
 @IncludeEngines("cucumber")

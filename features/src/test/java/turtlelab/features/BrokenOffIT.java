@@ -32,7 +32,9 @@ import turtlelab.labctl.lab.action.Down;
 import turtlelab.labctl.lab.action.SpareLab;
 import turtlelab.labctl.render.Progress;
 
-/** A labctl that is ended in the middle of its work, with daemons that only stand there. */
+/**
+ * Tests that interrupt or kill labctl mid-operation, using idle stub daemons.
+ */
 @EnabledOnOs(OS.LINUX)
 class BrokenOffIT {
 
@@ -47,11 +49,15 @@ class BrokenOffIT {
               - { name: turtle3, local: 127.2.37.4, vm: 10.0.0.4 }
             """;
 
-    /** Also where whoever runs the tests does not: Java leaves an ignored signal ignored. */
+    /**
+ * Restores SIGINT in case the test runner ignores it: Java leaves an ignored signal ignored.
+ */
     private static final List<String> HEARS_CTRL_C =
             List.of("/usr/bin/env", "--default-signal=INT");
 
-    /** It hears no SIGTERM, so that whoever ends it has to wait. */
+    /**
+ * A daemon that ignores SIGTERM, so that stopping it blocks.
+ */
     private static final String STUBBORN = "#!/bin/sh\ntrap '' TERM\nexec sleep 300\n";
 
     private static final String OBEDIENT = "#!/bin/sh\nexec sleep 300\n";
@@ -107,7 +113,9 @@ class BrokenOffIT {
         return labctl.exitValue();
     }
 
-    /** Whatever lives and was told that its data is in our folder. */
+    /**
+ * The running processes whose data directory is in this test's directory.
+ */
     private List<ProcessHandle> daemons() {
         return ProcessHandle.allProcesses().filter(this::isOurs).toList();
     }
@@ -116,7 +124,7 @@ class BrokenOffIT {
         try {
             var environment = Path.of("/proc", "" + process.pid(), "environ");
             return Files.readString(environment, ISO_8859_1).contains("ETCD_DATA_DIR=" + folder);
-        } catch (IOException _) { // it has gone, or is not for us to see
+        } catch (IOException _) { // it has exited, or is not readable
             return false;
         }
     }
@@ -126,7 +134,9 @@ class BrokenOffIT {
         assertThat(kill.inheritIO().start().waitFor()).isZero();
     }
 
-    /** What it said at the end. */
+    /**
+ * Returns the final output.
+ */
     private String broken(Process labctl) throws Exception {
         ctrlC(labctl);
         assertThat(end(labctl)).isEqualTo(130);
@@ -141,7 +151,9 @@ class BrokenOffIT {
         }
     }
 
-    /** Another labctl, which finds what the first has left. */
+    /**
+ * Runs a second labctl, which finds what the first has left.
+ */
     private void down() throws InterruptedException {
         var left = new LabFolder(state);
         var lab = LiveLab.on(left.raised().orElseThrow(), left);
@@ -179,18 +191,18 @@ class BrokenOffIT {
     void whoPressesCtrlCReadsHowToGoOn() throws Exception {
         var up = labctl("up");
         await(() -> daemons().size() == 3);
-        assertThat(broken(up)).startsWith("labctl: broken off. What was made is recorded");
+        assertThat(broken(up)).startsWith("labctl: interrupted. Progress is recorded");
 
         var start = labctl("start");
         await(() -> hasSaid("running already"));
-        assertThat(broken(start)).startsWith("labctl: broken off. What was started runs on");
+        assertThat(broken(start)).startsWith("labctl: interrupted. Started nodes keep running");
 
         var down = labctl("down", "--timeout", "300");
         for (int number = 1; number <= 3; number++) {
             var stopping = "turtle" + number + ": stopping";
             await(() -> hasSaid(stopping));
         }
-        assertThat(broken(down)).startsWith("labctl: broken off. What is left stays recorded");
+        assertThat(broken(down)).startsWith("labctl: interrupted. What is left stays recorded");
         assertThat(daemons()).hasSize(3);
 
         down();
@@ -205,7 +217,7 @@ class BrokenOffIT {
             var at = "127.2.37.1:" + server.address().getPort();
             var create = labctl("dns-cluster", "create", "--server", at);
             await(() -> daemons().size() == 3);
-            assertThat(broken(create)).contains("labctl down` removes it, and its records");
+            assertThat(broken(create)).contains("labctl down` removes what was created so far");
             assertThat(zone.records(Duration.ZERO)).hasSize(empty + 9);
             assertThat(end(labctl("down", "--timeout", "1"))).isZero();
         }
@@ -218,7 +230,7 @@ class BrokenOffIT {
         daemonIs(OBEDIENT);
         var bench = labctl("bench", "--engines", "etcd");
         await(() -> daemons().size() == 3);
-        assertThat(broken(bench)).startsWith("labctl: broken off: removing its labs");
+        assertThat(broken(bench)).startsWith("labctl: interrupted: removing its labs");
         assertThat(daemons()).isEmpty();
         assertThat(labsOfTheBench()).isEmpty();
     }

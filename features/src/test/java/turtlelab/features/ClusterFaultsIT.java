@@ -102,7 +102,7 @@ class ClusterFaultsIT {
         lab.succeed("fault add " + first);
         var added = lab.run("fault add " + second);
         if (added.exitCode() != 0) {
-            assertThat(added.output()).contains("takes the quorum");
+            assertThat(added.output()).contains("would break the quorum");
         }
 
         lab.succeed("fault heal --all");
@@ -117,7 +117,7 @@ class ClusterFaultsIT {
     }
 
     private static String randomFault(SplittableRandom random) {
-        var kinds = Stream.of(Kind.values()).filter(it -> it.usage().contains("WHO")).toList();
+        var kinds = Stream.of(Kind.values()).filter(it -> it.usage().contains("NODES")).toList();
         var kind = kinds.get(random.nextInt(kinds.size()));
         var length = kind != Kind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;

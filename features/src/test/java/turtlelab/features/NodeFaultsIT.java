@@ -35,13 +35,17 @@ import turtlelab.labctl.lab.action.Start;
 import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.render.Progress;
 
-/** What each fault of processes, disks and clocks really does to a turtled. */
+/**
+ * Tests of the actual effect of process, disk and clock faults on turtled.
+ */
 class NodeFaultsIT {
 
     private static final Duration LIMIT = Patience.ofSeconds(30);
     private static final NodeSpec NODE = new NodeSpec("turtle1", "127.0.89.2", "10.0.89.2");
 
-    /** Deeper than the address of a socket may be long. */
+    /**
+ * A path longer than a Unix socket address allows.
+ */
     private static final String DEEP = "deep".repeat(25);
 
     private LiveLab lab;
@@ -99,7 +103,7 @@ class NodeFaultsIT {
 
         strike("disk-error all --for 5s");
         assertThat(write()).isEmpty();
-        await(() -> log().contains("the disk fails"));
+        await(() -> log().contains("the disk is failing"));
         await(() -> faults.inForce().isEmpty() && write().isPresent());
     }
 
@@ -144,8 +148,8 @@ class NodeFaultsIT {
     }
 
     /**
-     * The node's wall clock, as the expiration of a new key tells it; empty when none is written.
-     */
+ * The node's wall clock, derived from a new key's expiration; empty if the write fails.
+ */
     private Optional<Instant> write() {
         var put =
                 HttpRequest.newBuilder(URI.create(lab.endpoint(NODE) + "/v2/keys/k?value=v&ttl=1"))

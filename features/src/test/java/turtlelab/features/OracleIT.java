@@ -5,8 +5,7 @@ import org.junit.platform.suite.api.Suite;
 import turtlelab.features.stage.Curtain;
 
 /**
- * All scenarios once more, on the real etcd and in a process of their own beside the first: a
- * feature tests the promise, not our code. {@code -Doracle.skip} leaves them out.
+ * A second run of all scenarios against real etcd, in a parallel process, which shows that they test etcd's behaviour and not our implementation. {@code -Doracle.skip} skips it.
  */
 @Suite
 public class OracleIT extends AcceptanceIT {

@@ -18,7 +18,9 @@ import turtlelab.join.base.Thorough;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 
-/** What {@code labctl config --format} prints starts that node, on both engines. */
+/**
+ * Tests that the output of {@code labctl config --format} starts the node, on both engines.
+ */
 class PrintedConfigIT {
 
     private static final int NET = 151;

@@ -59,7 +59,9 @@ import turtlelab.labctl.setting.Settings;
 import turtlelab.labctl.view.source.Lookout;
 import turtlelab.labctl.warden.GateLine;
 
-/** Three real turtles whose time is slowed, stopped and moved by hand. */
+/**
+ * Tests on three real nodes whose clock is slowed, paused and stepped manually.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.SAME_THREAD)
 class SlowMotionIT {
@@ -68,7 +70,9 @@ class SlowMotionIT {
     private static final Duration GLANCE = Duration.ofMillis(20);
     private static final int MOST_STEPS = 100;
 
-    /** So long that a busy machine causes no election by itself. */
+    /**
+ * Timeouts long enough that a busy host causes no election.
+ */
     private static final Settings SETTINGS = Settings.NONE.with("election-timeout", "3000");
 
     private final HttpClient http = NodeClient.transport();
@@ -161,7 +165,7 @@ class SlowMotionIT {
 
     @Test
     void anElectionTakesPlaceOneMessageAfterTheOtherAndTheDeadLeaderStartsAgain() throws Exception {
-        watch(sources().subList(0, 1)); // the lenses alone: messages need not walk
+        watch(sources().subList(0, 1)); // only the Raft inspectors: messages need no delay
         var old = leader();
         long term = term();
         time.set(Pace.HAND);
@@ -237,7 +241,9 @@ class SlowMotionIT {
         assertThat(post(leader, "/v3/lease/timetolive", "{\"ID\":7}")).contains("grantedTTL");
     }
 
-    /** Lets older messages go, should one be in the way. */
+    /**
+ * Delivers any older messages that are queued ahead.
+ */
     private Passing stepUntilHeld(String kind, long index) throws InterruptedException {
         var deadline = Deadline.in(LIMIT, lab.time());
         while (!deadline.isOver()) {

@@ -1,4 +1,6 @@
-/** The promises to a user, as scenarios that run against a real lab. */
+/**
+ * Acceptance tests: user-facing guarantees as scenarios that run against a real lab.
+ */
 @NullMarked
 package turtlelab.features;
 

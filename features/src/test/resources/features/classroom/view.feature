@@ -14,7 +14,7 @@ Feature: A live picture of the real cluster
       And she presses "Hint"
       Then the lesson says "Hint 1"
       When she has step 1 solved
-      Then the lesson says "It is: it never says OK."
+      Then the lesson says "Answer: it never says OK."
       When she presses "Next"
       And she has step 2 solved
       And she presses "Next"
@@ -62,7 +62,7 @@ Feature: A live picture of the real cluster
     Scenario: The leader is cut off by a button
       Given a lab of 5 turtles is shown in a browser
       When she chooses the leader
-      And she presses "Cut off" and confirms
+      And she presses "Isolate" and confirms
       Then 4 links are shown as cut
       And another turtle is shown to lead in a later term
       And the old leader is shown to know no leader
@@ -78,14 +78,14 @@ Feature: A live picture of the real cluster
       When she chooses a follower
       Then "Pause" makes it "paused"
       And "Resume" makes it "healthy"
-      When she has "Slow" done
+      When she has "Add latency" done
       Then 4 links are shown as slow
       When she cuts it from one other turtle
       Then 1 link is shown as cut
       When she has "Heal all" done
       Then 0 links are shown as cut
       And 0 links are shown as slow
-      And "Lead" makes it the leader
+      And "Make leader" makes it the leader
       And the page shows 5 healthy turtles, one of which leads
       And the browser has reported nothing and asked no other host
 
@@ -102,9 +102,9 @@ Feature: A live picture of the real cluster
       Then a candidate is shown, and messages wait on the links
       And the page is pictured as "election"
       When she lets one message after the other go until another turtle leads
-      Then the pace "1/100" makes time run at "a hundredth"
-      And the pace "1/10" makes time run at "a tenth"
-      When she presses "Full"
+      Then the pace "0.01x" makes time run at "a hundredth"
+      And the pace "0.1x" makes time run at "a tenth"
+      When she presses "Normal"
       And she presses "Start" and confirms
       Then the page shows 5 healthy turtles, one of which leads
       And the browser has reported nothing and asked no other host
@@ -144,7 +144,7 @@ Feature: A live picture of the real cluster
     Scenario: One turtle is removed, and another is added
       Given a lab of 5 turtles is shown in a browser
       When she chooses a follower
-      Then "Remove" makes it "no member"
+      Then "Remove" makes it "not a member"
       And the page shows 4 healthy turtles, one of which leads
       When she has "Add a turtle" done
       Then the page shows 5 healthy turtles, one of which leads

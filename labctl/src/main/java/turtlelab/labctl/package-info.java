@@ -1,4 +1,6 @@
-/** {@code labctl}: raises, breaks, heals and explains a lab of nodes. */
+/**
+ * {@code labctl}: creates a lab of nodes, injects and heals faults, and explains what happens.
+ */
 @NullMarked
 package turtlelab.labctl;
 

@@ -1,4 +1,6 @@
-/** {@code turtled}: a strongly consistent key-value node that speaks etcd's language. */
+/**
+ * {@code turtled}: a strongly consistent key-value node that is compatible with etcd's API.
+ */
 @NullMarked
 package turtlelab.node;
 

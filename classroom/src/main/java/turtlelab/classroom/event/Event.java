@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Something that was seen of a lab. As JSON it has its components, {@code type} (the record's name)
- * and {@code at}; names of types and of enum constants are in lower case, what is empty is left
- * out. Times are milliseconds of the wall clock, nodes go by their names.
+ * An observation of a lab. Its JSON has the components, {@code type} (the record's name) and {@code at}; type and enum names are lower case, and absent values are omitted. Times are wall-clock milliseconds, and nodes are identified by name.
  */
 public sealed interface Event {
     /** The nodes of the lab, in their order; one that is missing here is gone. */
@@ -16,37 +14,38 @@ public sealed interface Event {
     record Lab(String engine, String driver, List<String> nodes) implements Event {}
 
     /**
-     * How a node is. Unless it is {@code HEALTHY} or {@code UNHEALTHY}, its role, log and patience
-     * are not known.
-     */
+ * A node's health. Unless it is {@code HEALTHY} or {@code UNHEALTHY}, its role, log and election timer are unknown.
+ */
     @JsonTypeName("node")
     record Node(String name, Condition condition, String reason) implements Event {}
 
-    /** What a node takes itself for. */
+    /**
+ * The Raft role that a node reports.
+ */
     @JsonTypeName("role")
     record Role(String name, Office role, long term, Optional<String> leader, Optional<String> vote)
             implements Event {}
 
-    /** How long a node still waits for a leader, in milliseconds of lab time. */
+    /**
+ * A node's election timer, in milliseconds of lab time.
+ */
     @JsonTypeName("patience")
     record Patience(String name, long left, long length) implements Event {}
 
     /**
-     * The end of a node's log.
-     *
-     * @param last empty where the node tells only what is committed
-     * @param entries those that are new or changed; they replace all from the first of them on
-     */
+ * The tail of a node's log.
+ * @param last empty if the node reports only its commit index
+ * @param entries new or changed entries; they replace the log from the first of them on
+ */
     @JsonTypeName("log")
     record Log(String name, Optional<Long> last, long commit, long applied, List<Entry> entries)
             implements Event {}
 
     /**
-     * A message between members; told again under its number when its fate changes.
-     *
-     * @param kind such as {@code heartbeat}, {@code append}, {@code vote}, {@code vote-granted}
-     * @param arrives when it does or did; empty for one that is held or lost
-     */
+ * A Raft message; published again under the same number when its delivery state changes.
+ * @param kind such as {@code heartbeat}, {@code append}, {@code vote}, {@code vote-granted}
+ * @param arrives the arrival time; empty if held or dropped
+ */
     @JsonTypeName("message")
     record Message(
             long number,
@@ -61,15 +60,21 @@ public sealed interface Event {
             Fate fate)
             implements Event {}
 
-    /** What went over a link since it was last told, and is not told as single messages. */
+    /**
+ * A link's traffic since the last report, except messages reported individually.
+ */
     @JsonTypeName("flow")
     record Flow(String from, String to, Map<String, Long> kinds, long bytes) implements Event {}
 
-    /** The members, as the node that knows best has them. */
+    /**
+ * The membership, from the most up-to-date node.
+ */
     @JsonTypeName("members")
     record Members(List<Member> members) implements Event {}
 
-    /** All faults that hold now. */
+    /**
+ * All active faults.
+ */
     @JsonTypeName("faults")
     record Faults(List<Fault> faults) implements Event {}
 
@@ -82,16 +87,17 @@ public sealed interface Event {
     record Key(long revision, String key, Optional<String> value, boolean leased)
             implements Event {}
 
-    /** More keys have changed than are told one by one. */
+    /**
+ * The number of changed keys that are not reported individually.
+ */
     @JsonTypeName("unlisted")
     record Unlisted(long keys) implements Event {}
 
     /**
-     * How the time of the turtles runs.
-     *
-     * @param rate 1, 0.1, 0.01, or 0 when it goes by hand
-     * @param remark what a user should know of it, or why it cannot be changed
-     */
+ * The speed of the lab clock.
+ * @param rate 1, 0.1, 0.01, or 0 in manual mode
+ * @param remark a note for the user, or why the rate cannot be changed
+ */
     @JsonTypeName("clock")
     record Clock(double rate, boolean changeable, String remark) implements Event {}
 
@@ -99,20 +105,21 @@ public sealed interface Event {
     @JsonTypeName("caption")
     record Caption(String text) implements Event {}
 
-    /** A line of the time line; its node may be none. */
+    /**
+ * A timeline entry, optionally about one node.
+ */
     @JsonTypeName("moment")
     record Moment(Topic topic, Optional<String> node, String text) implements Event {}
 
     /**
-     * Where the learner is; the name is empty when no lesson runs.
-     *
-     * @param step from 1
-     * @param text of the step, in the Markdown of lessons
-     * @param unmet the first condition that is not met; empty when the step is done
-     * @param hints those that were asked for
-     * @param why the point of the lesson, once it is finished
-     * @param notice what the teacher has said
-     */
+ * The learner's progress; the name is empty when no lesson runs.
+ * @param step from 1
+ * @param text the step's Markdown
+ * @param unmet the first unmet condition; empty when the step is done
+ * @param hints the hints requested so far
+ * @param why the lesson's takeaway, once it is finished
+ * @param notice the teacher's message
+ */
     @JsonTypeName("lesson")
     record Lesson(
             String name,
@@ -129,11 +136,10 @@ public sealed interface Event {
             implements Event {}
 
     /**
-     * A question before the deed.
-     *
-     * @param chosen the number of the learner's answer, from 1
-     * @param right like {@code because} told once the step is met
-     */
+ * A question asked before the action.
+ * @param chosen the number of the learner's answer, from 1
+ * @param right revealed, like {@code because}, once the step is done
+ */
     record Prediction(
             String ask,
             List<String> answers,
@@ -164,7 +170,9 @@ public sealed interface Event {
     /** One direction between two nodes. */
     record Link(String from, String to) {}
 
-    /** How a node is, seen from outside. */
+    /**
+ * A node's health, observed from outside.
+ */
     enum Condition {
         HEALTHY,
         UNHEALTHY,
@@ -182,14 +190,18 @@ public sealed interface Event {
         LEARNER
     }
 
-    /** What has become of a message. */
+    /**
+ * The delivery state of a message.
+ */
     enum Fate {
         PASSED,
         HELD,
         LOST
     }
 
-    /** What a moment is about. */
+    /**
+ * The category of a timeline entry.
+ */
     enum Topic {
         ELECTION,
         NODE,

@@ -14,7 +14,9 @@ import java.util.stream.Stream;
 import turtlelab.join.base.Json;
 import turtlelab.join.text.Printable;
 
-/** Events as lines of JSON, both ways. */
+/**
+ * A codec between events and JSON lines.
+ */
 public final class EventJson {
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -39,7 +41,9 @@ public final class EventJson {
         }
     }
 
-    /** Empty for a line that is cut, or of a kind that this release does not know. */
+    /**
+ * Returns empty for a truncated line or an unknown event type.
+ */
     public static Optional<Seen> read(String line) {
         var json = Json.read(line);
         return Stream.of(Event.class.getPermittedSubclasses())

@@ -1,8 +1,7 @@
 package turtlelab.classroom.event;
 
 /**
- * An event and its time.
- *
- * @param at milliseconds of the wall clock of the machine that saw it
+ * An event with its timestamp.
+ * @param at wall-clock milliseconds on the observing machine
  */
 public record Seen(long at, Event event) {}

@@ -2,12 +2,12 @@ package turtlelab.classroom.event;
 
 import java.util.function.Consumer;
 
-/** Somebody who looks at one side of a lab, and finds his way back when that was gone. */
+/**
+ * A source of events about one aspect of a lab. It reconnects by itself.
+ */
 public interface Source {
     /**
-     * Tells what is, and then what changes, until the thread is interrupted. It is given a virtual
-     * thread of its own. The listener never waits, may be called by any thread, and drops a state
-     * that it knows already.
-     */
+ * Publishes the current state and then each change, until interrupted. Runs on its own virtual thread. The listener is thread-safe, never blocks, and drops duplicate states.
+ */
     void follow(Consumer<Event> listener) throws InterruptedException;
 }

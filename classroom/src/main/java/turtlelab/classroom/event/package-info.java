@@ -1,4 +1,6 @@
-/** What is seen of a cluster: the words between those who look and those who draw. */
+/**
+ * The events that cluster observers publish and views consume.
+ */
 @NullMarked
 package turtlelab.classroom.event;
 

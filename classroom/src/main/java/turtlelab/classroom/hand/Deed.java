@@ -4,22 +4,23 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A verb with its words, which are checked here: none of them can be taken for an option. Words
- * that do not fit the verb are an {@link IllegalArgumentException} with a sentence.
+ * An action with validated arguments, none of which can be mistaken for an option. Invalid arguments cause an {@link IllegalArgumentException} with a message for the user.
  */
 public record Deed(Verb verb, List<String> words) {
     public Deed {
         words = List.copyOf(words);
         if (words.size() != verb.takes.size()) {
             throw new IllegalArgumentException(
-                    "%s takes %d words, not %d".formatted(verb, verb.takes.size(), words.size()));
+                    "%s takes %d arguments, not %d".formatted(verb, verb.takes.size(), words.size()));
         }
         for (int i = 0; i < words.size(); i++) {
             verb.takes.get(i).check(words.get(i));
         }
     }
 
-    /** All that a page can ask for. */
+    /**
+ * The actions that a page can request.
+ */
     public enum Verb {
         KILL(Word.NAME),
         PAUSE(Word.NAME),
@@ -33,17 +34,25 @@ public record Deed(Verb verb, List<String> words) {
         ADD,
         REMOVE(Word.NAME),
         LEAD(Word.NAME),
-        /** At a node, a key and its value. */
+        /**
+ * Takes a node, a key and a value.
+ */
         PUT(Word.NAME, Word.TEXT, Word.TEXT),
-        /** At a node, a key. */
+        /**
+ * Takes a node and a key.
+ */
         GET(Word.NAME, Word.TEXT),
         TIME_FULL,
         TIME_TENTH,
         TIME_HUNDREDTH,
         TIME_HAND,
-        /** On to the next event or deadline. */
+        /**
+ * Advances to the next event or deadline.
+ */
         TIME_NEXT,
-        /** The held message of this number. */
+        /**
+ * Delivers the held message with this number.
+ */
         LET_GO(Word.NUMBER),
         LOSE(Word.NUMBER),
         LESSON_START(Word.NAME),
@@ -63,7 +72,7 @@ public record Deed(Verb verb, List<String> words) {
 
     private enum Word {
         NAME("[A-Za-z0-9][A-Za-z0-9._-]{0,62}", "a name has letters, digits, '.', '_' and '-'"),
-        NUMBER("[0-9]{1,18}", "a number is wanted"),
+        NUMBER("[0-9]{1,18}", "expected a number"),
         TEXT("[^\\x00]{1,1000}", "a key or value has 1 to 1000 characters");
 
         private final Pattern form;

@@ -3,35 +3,38 @@ package turtlelab.classroom.hand;
 import java.util.List;
 import java.util.Optional;
 
-/** Does to a lab what a verb of labctl would do. */
+/**
+ * An executor that runs actions on a lab as the equivalent labctl command would.
+ */
 public interface Hands {
-    /** What would happen; changes nothing. */
+    /**
+ * Predicts the effect without changing anything.
+ */
     Forecast whatIf(Deed deed) throws InterruptedException;
 
     /**
-     * Does it, and returns when it is done.
-     *
-     * @param despite the sentence of the guard that has refused, to do it all the same
-     */
+ * Runs the action and blocks until it is done.
+ * @param despite the quorum guard's refusal message, to force the action
+ */
     Outcome perform(Deed deed, Optional<String> despite) throws InterruptedException;
 
     /**
-     * What a deed would lead to.
-     *
-     * @param command does the same in a terminal
-     * @param safe whether writes would go on
-     * @param without the nodes that would take no part afterwards
-     */
+ * The predicted effect of an action.
+ * @param command the equivalent command line
+ * @param safe whether writes would continue
+ * @param without the nodes that would be unavailable afterwards
+ */
     record Forecast(String command, boolean safe, String sentence, List<String> without) {}
 
     /**
-     * What has come of a deed.
-     *
-     * @param said what the command has printed; for {@code REFUSED} the guard's sentence
-     */
+ * The result of an action.
+ * @param said the command's output; for {@code REFUSED} the guard's message
+ */
     record Outcome(String command, Ending ending, String said) {}
 
-    /** How a deed has ended. */
+    /**
+ * The completion status of an action.
+ */
     enum Ending {
         DONE,
         REFUSED,

@@ -1,4 +1,6 @@
-/** What people can do to a lab from its picture. */
+/**
+ * The actions that users can run on a lab from the live view.
+ */
 @NullMarked
 package turtlelab.classroom.hand;
 

@@ -3,15 +3,16 @@ package turtlelab.classroom.incident;
 import java.util.List;
 
 /**
- * All that is known of a shift, now or at its end.
- *
- * @param millis how long it has taken
- * @param lost acknowledged writes that are missing at its end
+ * The full record of an open or finished incident attempt.
+ * @param millis elapsed time
+ * @param lost acknowledged writes that are missing at the end
  */
 public record Account(
         Shift shift, long millis, List<Outage> outages, List<Step> steps, State state, int lost) {
 
-    /** How a shift stands. */
+    /**
+ * The state of an attempt.
+ */
     public enum State {
         OPEN,
         REPAIRED,
@@ -23,7 +24,9 @@ public record Account(
         steps = List.copyOf(steps);
     }
 
-    /** The same at its end. */
+    /**
+ * Returns a copy with the final state.
+ */
     public Account ended(State how, int missing) {
         return new Account(shift, millis, outages, steps, how, missing);
     }

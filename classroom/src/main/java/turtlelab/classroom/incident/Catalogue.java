@@ -3,7 +3,9 @@ package turtlelab.classroom.incident;
 import java.util.List;
 import java.util.Optional;
 
-/** The eight incidents. Who wants to play them should not read on. */
+/**
+ * The catalog of the eight incidents. Contains spoilers.
+ */
 public final class Catalogue {
     private static final List<Incident> ALL =
             List.of(
@@ -33,7 +35,7 @@ public final class Catalogue {
                 "Every write is slow since two o'clock",
                 """
                 Orders took a few milliseconds until two o'clock. Now they take 300. All \
-                turtles call themselves healthy, and their disks are idle.\
+                turtles report healthy, and their disks are idle.\
                 """,
                 new Incident.Par(2, 2),
                 List.of(
@@ -50,7 +52,7 @@ public final class Catalogue {
                         """
                         The links of {node} had a delay of 75 ms each way, and {node} was the \
                         leader. Nobody waits for a slow follower, but every write passes the \
-                        leader. Its heartbeats still came in time, so nobody voted it out.\
+                        leader. Its heartbeats still came in time, so there was no election.\
                         """,
                         List.of(
                                 new Incident.Sign(
@@ -62,12 +64,12 @@ public final class Catalogue {
                                         "endpoint health",
                                         "no endpoint answers in less than 150 ms")),
                         """
-                        `labctl ctl move-leader ID` helps clients at once. Then see to the link: \
+                        `labctl ctl move-leader ID` helps clients at once. Then fix the link: \
                         `labctl fault heal delay {node}`.\
                         """,
                         """
                         Killing followers to relieve the leader. One less changes nothing, and two \
-                        less take the quorum.\
+                        less lose quorum.\
                         """));
     }
 
@@ -81,7 +83,7 @@ public final class Catalogue {
                 """,
                 new Incident.Par(3, 2),
                 List.of(
-                        "How many members has the cluster, and how many make a quorum?",
+                        "How many members does the cluster have, and what is its quorum?",
                         """
                         A voter counts from the moment it is added. Which of the stopped turtles \
                         can start?\
@@ -104,7 +106,7 @@ public final class Catalogue {
                         {other}`. Next time use `labctl add`: a learner does not count.\
                         """,
                         """
-                        --force-new-cluster while two members are well. It throws all others out, \
+                        --force-new-cluster while two members are healthy. It removes all others, \
                         and with them any write that only they have.\
                         """));
     }
@@ -119,7 +121,7 @@ public final class Catalogue {
                 """,
                 new Incident.Par(4, 3),
                 List.of(
-                        "Write a key yourself, and read the answer.",
+                        "Write a key yourself, and read the response.",
                         """
                         Compare the size in `labctl ctl endpoint status` with the keys that exist. \
                         What else does a turtle keep?\
@@ -143,8 +145,8 @@ public final class Catalogue {
                         disarm`. The setting auto-compaction-retention prevents it.\
                         """,
                         """
-                        Deleting files of the log to make room. They do not count for the quota, \
-                        and they hold what the member has promised.\
+                        Deleting WAL files to free space. They do not count for the quota, \
+                        and they hold what the member has acknowledged.\
                         """));
     }
 
@@ -153,12 +155,12 @@ public final class Catalogue {
                 "amnesia",
                 "A turtle is back from repair, and does not stay up",
                 """
-                The workshop has returned {node} with its disk "as good as before". It ends right \
+                The repair shop returned {node} with its disk "as good as before". It exits right \
                 after each start. Orders go on, but one more failure stops them.\
                 """,
                 new Incident.Par(4, 4),
                 List.of(
-                        "What were the last words of {node}?",
+                        "What did {node} log before it exited?",
                         """
                         The leader knows how far the log of {node} once reached. Can you trust a \
                         voter that has less now?\
@@ -176,12 +178,12 @@ public final class Catalogue {
                                         "logs",
                                         "an entry is committed, but the log ends before it")),
                         """
-                        `labctl replace {node}` removes the member, wipes it, and adds it anew.\
+                        `labctl replace {node}` removes the member, wipes it, and adds it again.\
                         """,
                         """
                         Restarting the leader. A new leader does not know what {node} once had, \
                         so {node} stays up and votes. That hides the fault: a write that only the \
-                        old leader and {node} had could be voted away.\
+                        old leader and {node} had could be lost in an election.\
                         """));
     }
 
@@ -234,7 +236,7 @@ public final class Catalogue {
                         "Who turns a TTL into a time of expiration, and by which clock?",
                         """
                         Set the clock right by `labctl fault heal clock-offset {node}`. Then write \
-                        the wrong session anew, or remove it.\
+                        the wrong session again, or remove it.\
                         """),
                 new Incident.Debrief(
                         """
@@ -248,7 +250,7 @@ public final class Catalogue {
                                         "v2/keys",
                                         "each ttl is 600 less than at the other turtles")),
                         """
-                        `labctl fault heal clock-offset {node}`, then write the session anew. \
+                        `labctl fault heal clock-offset {node}`, then write the session again. \
                         Leases of v3 do not depend on wall clocks.\
                         """,
                         """
@@ -262,7 +264,7 @@ public final class Catalogue {
                 "two-truths",
                 "Orders vanish and come back",
                 """
-                The cluster was founded this morning. Customers see their order, reload the page, \
+                The cluster was created this morning. Customers see their order, reload the page, \
                 and it is gone; they reload, and it is back. Every turtle is healthy.\
                 """,
                 new Incident.Par(6, 6),
@@ -275,8 +277,8 @@ public final class Catalogue {
                         """),
                 new Incident.Debrief(
                         """
-                        {node} was started with a list of founders that named only itself, as \
-                        happens when DNS does not have the others yet. It founded a cluster of its \
+                        {node} was started with an initial cluster that named only itself, as \
+                        happens when DNS does not have the others yet. It created a cluster of its \
                         own. Both clusters were healthy, and both took orders.\
                         """,
                         List.of(
@@ -290,7 +292,7 @@ public final class Catalogue {
                         replace {node}`.\
                         """,
                         """
-                        Wiping {node} before its orders are copied. Or founding all anew: that \
+                        Wiping {node} before its orders are copied. Or bootstrapping again: that \
                         makes a third truth, an empty one.\
                         """));
     }
@@ -329,13 +331,13 @@ public final class Catalogue {
                                         "get orders/",
                                         "a gap in the numbers")),
                         """
-                        Let clients read and watch anew, and write the missing orders again. Next \
-                        time restore with --bump-revision and --mark-compacted: that ends old \
+                        Let clients read and watch again, and write the missing orders again. Next \
+                        time restore with --bump-revision and --mark-compacted: that cancels old \
                         watches.\
                         """,
                         """
                         Waiting until the revision is reached. The watch then goes on, and never \
-                        tells what happened in between.\
+                        reports what happened in between.\
                         """));
     }
 }

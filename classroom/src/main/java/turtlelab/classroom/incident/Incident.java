@@ -4,15 +4,16 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What is told of one incident. Its texts may hold names in braces, which a {@link Shift} fills.
- *
+ * The definition of an incident. Its texts may contain placeholders in braces, which {@link Shift} expands.
  * @param headline the pager's first line; names no node
- * @param hints from the vaguest to the plainest
+ * @param hints from the vaguest to the most explicit
  */
 public record Incident(
         String name, String headline, String pager, Par par, List<String> hints, Debrief debrief) {
 
-    /** The time and the changing commands that cost no points. */
+    /**
+ * The time and the number of mutating commands that cost no points.
+ */
     public record Par(int minutes, int steps) {
         public long millis() {
             return Duration.ofMinutes(minutes).toMillis();
@@ -24,13 +25,14 @@ public record Incident(
         }
     }
 
-    /** What is told afterwards. */
+    /**
+ * The explanation shown afterwards.
+ */
     public record Debrief(String cause, List<Sign> signs, String repair, String worse) {}
 
     /**
-     * A way to see the cause.
-     *
-     * @param key words by which a learner's command is known to be this one
-     */
+ * A command that reveals the cause.
+ * @param key a substring that identifies it among the learner's commands
+ */
     public record Sign(String command, String key, String shows) {}
 }

@@ -4,9 +4,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A time without an acknowledged write, in milliseconds after the beginning. */
+/**
+ * A period without an acknowledged write, in milliseconds since the incident began.
+ */
 public record Outage(long from, long to) {
-    /** Shorter gaps are the canary's own pauses, or a slow answer. */
+    /**
+ * Shorter gaps are the canary's own pauses, or a slow response.
+ */
     private static final long SHORTEST = 3_000;
 
     /** The gaps between the beginning, these ascending acknowledgements and the end. */

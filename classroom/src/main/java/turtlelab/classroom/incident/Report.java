@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
 
-/** An account for people and for programs. While the shift is open it keeps the cause secret. */
+/**
+ * A text and JSON report of an attempt. It hides the cause while the attempt is open.
+ */
 public record Report(Account account) {
     private static final String INDENT = "  ";
 
@@ -26,14 +28,16 @@ public record Report(Account account) {
         return sheet.lines();
     }
 
-    /** What it was, what happened, and what to learn. */
+    /**
+ * Renders the root cause, the timeline and the lessons learned.
+ */
     public List<String> debrief(int width) {
         var shift = account.shift();
         var debrief = shift.incident().debrief();
         var sheet = new Sheet(width);
         sheet.text(shift.name() + ": ", shift.incident().headline());
-        part(sheet, "What it was", debrief.cause());
-        sheet.heading("Time line");
+        part(sheet, "Root cause", debrief.cause());
+        sheet.heading("Timeline");
         for (var moment : new Timeline(account).moments()) {
             sheet.text("%7s  ".formatted(Sheet.clock(moment.at())), moment.what());
         }

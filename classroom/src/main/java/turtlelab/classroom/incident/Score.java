@@ -3,7 +3,9 @@ package turtlelab.classroom.incident;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The points of a shift: a hundred, less what it has cost. */
+/**
+ * The score of an attempt: 100 minus its penalties.
+ */
 public record Score(List<Cost> costs) {
     public static final int FULL = 100;
     public static final int OF_A_HINT = 5;
@@ -17,7 +19,7 @@ public record Score(List<Cost> costs) {
 
     public static Score of(Account account) {
         if (account.shift().count(Shift.Kind.SOLUTION) > 0) {
-            return new Score(List.of(new Cost(FULL, "labctl played the solution")));
+            return new Score(List.of(new Cost(FULL, "labctl ran the solution")));
         }
         return account.state() == Account.State.GIVEN_UP
                 ? new Score(List.of(new Cost(FULL, "not repaired")))

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Lines for a terminal, broken between words. A command in backticks stays on one line. */
+/**
+ * A builder of word-wrapped terminal lines. A command in backticks stays on one line.
+ */
 public final class Sheet {
     private static final int WIDEST = 88;
     private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
@@ -23,17 +25,23 @@ public final class Sheet {
         return String.format(Locale.ROOT, "%d:%02d", seconds / 60, seconds % 60);
     }
 
-    /** A line as it is. */
+    /**
+ * Adds a line without wrapping.
+ */
     public void line(String text) {
         lines.add(text);
     }
 
-    /** An empty line, and one that names what follows. */
+    /**
+ * Adds an empty line and a heading.
+ */
     public void heading(String text) {
         lines.addAll(List.of("", text));
     }
 
-    /** A text whose first line begins with the lead, and whose others are indented as far. */
+    /**
+ * Adds a paragraph with a prefix and a hanging indent of the same width.
+ */
     public void text(String lead, String text) {
         var line = new StringBuilder(lead);
         for (var word : WORD.matcher(text).results().map(it -> it.group()).toList()) {

@@ -5,26 +5,33 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * One learner's turn at one incident.
- *
- * @param cast what stands for the names in braces of the incident's texts
- * @param blind whether chance chose the incident, whose name is then a secret
- * @param began milliseconds of the wall clock
+ * One learner's attempt at an incident.
+ * @param cast the values of the placeholders in the incident's texts
+ * @param blind whether the incident was chosen at random, which hides its name
+ * @param began wall-clock milliseconds
  */
 public record Shift(
         String name, Map<String, String> cast, boolean blind, long began, List<Remark> remarks) {
 
-    /** Something that happened so many milliseconds after the beginning. */
+    /**
+ * An event, timed in milliseconds since the start.
+ */
     public record Remark(long at, Kind kind, String text) {}
 
     /** What a remark is about. */
     public enum Kind {
         HINT,
-        /** The learner wanted to finish, and could not. */
+        /**
+ * The learner tried to finish before the repair was complete.
+ */
         TOO_EARLY,
-        /** The same, because of writes that the learner has lost. */
+        /**
+ * The learner could not finish because writes were lost.
+ */
         LOSS,
-        /** The learner had the solution played. */
+        /**
+ * The learner ran the solution.
+ */
         SOLUTION
     }
 
@@ -40,16 +47,20 @@ public record Shift(
         return Catalogue.named(name).orElseThrow();
     }
 
-    /** A text of the incident, with this shift's nodes in it. */
+    /**
+ * Expands the placeholders in one of the incident's texts.
+ */
     public String told(String text) {
-        var told = text;
+        var result = text;
         for (var part : cast.entrySet()) {
-            told = told.replace("{" + part.getKey() + "}", part.getValue());
+            result = result.replace("{" + part.getKey() + "}", part.getValue());
         }
-        return told;
+        return result;
     }
 
-    /** The same with a remark that is made at this time of the wall clock. */
+    /**
+ * Returns a copy with a remark at this wall-clock time.
+ */
     public Shift with(Kind kind, String text, long now) {
         var more = Stream.concat(remarks.stream(), Stream.of(new Remark(now - began, kind, text)));
         return new Shift(name, cast, blind, began, more.toList());
@@ -59,14 +70,18 @@ public record Shift(
         return (int) remarks.stream().filter(it -> it.kind() == kind).count();
     }
 
-    /** The same with one more hint, unless all are given. */
+    /**
+ * Returns a copy with the next hint, if one is left.
+ */
     public Shift hinted(long now) {
         var hints = incident().hints();
         int given = count(Kind.HINT);
         return given < hints.size() ? with(Kind.HINT, told(hints.get(given)), now) : this;
     }
 
-    /** Those that were given. */
+    /**
+ * The hints given so far.
+ */
     public List<String> hints() {
         return remarks.stream().filter(it -> it.kind() == Kind.HINT).map(Remark::text).toList();
     }

@@ -4,9 +4,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /**
- * A command of the learner, so many milliseconds after the beginning.
- *
- * @param words what stood behind {@code labctl}
+ * A command of the learner, timed in milliseconds since the start.
+ * @param words the arguments of {@code labctl}
  */
 public record Step(long at, List<String> words, int exit) {
     private static final int MISTAKEN = 1;
@@ -16,15 +15,16 @@ public record Step(long at, List<String> words, int exit) {
     private static final Pattern ONLY_ASKING = Pattern.compile("-h|--help|--dry-run|--show");
     private static final Pattern CHANGING =
             Pattern.compile(
-                    "(up|down|start|stop|restart|kill|pause|resume|add|replace|join"
-                            + "|fault (add|heal|script)|certs (create|renew|revoke|spoil))( .*)?",
+                    "(up|down|start|stop|restart|kill|pause|resume|add|replace|join|fault (add|heal|script)" + "|certs (create|renew|revoke|invalidate|spoil))( .*)?",
                     Pattern.DOTALL);
     private static final String WRITES =
             "put|del|txn|compaction|defrag|move-leader|make-mirror|set|setdir|mk|mkdir|rm|rmdir"
                     + "|update|updatedir|member (?:add|remove|update|promote)|alarm disarm"
                     + "|snapshot restore|lease (?:grant|revoke)";
 
-    /** The first of etcdctl's verbs in a line; what follows it may be a key of any name. */
+    /**
+ * Matches the first etcdctl subcommand in a line; later arguments may be arbitrary keys.
+ */
     private static final Pattern CLIENT_VERB =
             Pattern.compile("(?<!\\S)(?:get|ls|watch|(" + WRITES + "))(?!\\S)");
 
@@ -32,7 +32,9 @@ public record Step(long at, List<String> words, int exit) {
         words = List.copyOf(words);
     }
 
-    /** Whether it has changed something, or may have; looking and being refused cost nothing. */
+    /**
+ * Whether it may have changed something; read-only and refused commands are free.
+ */
     public boolean changes() {
         return exit != MISTAKEN && exit != REFUSED && asksForAChange();
     }
@@ -49,13 +51,17 @@ public record Step(long at, List<String> words, int exit) {
         return CHANGING.matcher(line).matches();
     }
 
-    /** Whether it overrules a guard. */
+    /**
+ * Whether it overrides a guard.
+ */
     public boolean forces() {
         return changes()
                 && words.stream().anyMatch(it -> it.matches("(--|.*[:=])force(-.*|=true)?"));
     }
 
-    /** Whether it is the command of this sign. */
+    /**
+ * Whether it reveals this symptom.
+ */
     public boolean sees(Incident.Sign sign) {
         return !asksForAChange() && line().contains(sign.key());
     }

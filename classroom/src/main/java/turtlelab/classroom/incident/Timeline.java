@@ -6,11 +6,15 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.join.text.Printable;
 
-/** What happened in a shift, in order. */
+/**
+ * The events of an attempt, in order.
+ */
 public record Timeline(Account account) {
     private static final int LONGEST_COMMAND = 120;
 
-    /** One line of it, so many milliseconds after the beginning. */
+    /**
+ * A timeline entry, timed in milliseconds since the start.
+ */
     public record Moment(long at, String what) {}
 
     public List<Moment> moments() {
@@ -33,7 +37,9 @@ public record Timeline(Account account) {
         return all.stream().sorted(Comparator.comparingLong(Moment::at)).toList();
     }
 
-    /** The learner's first command that showed a sign. */
+    /**
+ * The learner's first command that revealed a symptom.
+ */
     private Optional<Step> firstSight() {
         var signs = account.shift().incident().debrief().signs();
         return account.steps().stream().filter(it -> signs.stream().anyMatch(it::sees)).findFirst();
@@ -65,7 +71,7 @@ public record Timeline(Account account) {
                 switch (remark.kind()) {
                     case HINT -> "Hint: " + remark.text();
                     case TOO_EARLY, LOSS -> "Not finished: " + remark.text();
-                    case SOLUTION -> "The solution is played.";
+                    case SOLUTION -> "labctl runs the solution.";
                 });
     }
 }

@@ -17,8 +17,7 @@ import turtlelab.classroom.event.Seen;
 import turtlelab.classroom.picture.Picture;
 
 /**
- * The story of a lab in a file, a line of JSON for each event, from which the next view goes on.
- * Keys and values are not in it. It is a convenience: without a disk the view works all the same.
+ * A JSON-lines file of a lab's significant events, from which the next view resumes. It holds no keys or values. Writing is best effort: the view also works without it.
  */
 public final class Diary implements Consumer<Seen> {
     private static final int MOST_BYTES = 2 << 20;
@@ -26,19 +25,23 @@ public final class Diary implements Consumer<Seen> {
     private final Path file;
     private Picture picture = Picture.empty();
 
-    /** The file is written only while the folder above its own is there, which is the lab's. */
+    /**
+ * The file is written only while its grandparent, the lab directory, exists.
+ */
     public Diary(Path file) {
         this.file = file;
     }
 
-    /** What it has, unless it ended more than ten minutes before now, or after now. */
+    /**
+ * Returns the stored events, unless the last is over ten minutes old or in the future.
+ */
     public List<Seen> read(Instant now) {
         try {
             var text = new String(Files.readAllBytes(file), UTF_8);
             var story = text.lines().flatMap(it -> EventJson.read(it).stream()).toList();
             long age = story.isEmpty() ? -1 : now.toEpochMilli() - story.getLast().at();
             return age >= 0 && age <= Window.SPAN.toMillis() ? story : List.of();
-        } catch (IOException _) { // there is none yet
+        } catch (IOException _) { // no file yet
             return List.of();
         }
     }
@@ -51,7 +54,7 @@ public final class Diary implements Consumer<Seen> {
         picture = picture.with(seen.event());
         try {
             if (Files.exists(file) && Files.size(file) < MOST_BYTES) {
-                // A line that a killed view has cut is ended by the next one.
+                // The leading newline terminates a line that a killed view left incomplete.
                 Files.writeString(file, "\n" + EventJson.write(seen), StandardOpenOption.APPEND);
             } else if (!picture.nodes().isEmpty()) {
                 begin(seen.at());

@@ -2,14 +2,14 @@ package turtlelab.classroom.journal;
 
 import java.util.Optional;
 
-/** The events of a lab, for any number of readers. */
+/**
+ * A feed of a lab's events, for any number of readers.
+ */
 public interface Feed {
     /**
-     * Waits for what comes after a frame, a second at most. A reader keeps nothing but the identity
-     * of his last frame, so no queue grows behind a slow one.
-     *
-     * @param after empty at first
-     */
+ * Waits up to a second for the next frame. A reader's only state is the ID of its last frame, so no queue grows behind a slow one.
+ * @param after empty at first
+ */
     Frame next(Optional<String> after) throws InterruptedException;
 
     /**
@@ -22,7 +22,9 @@ public interface Feed {
 
     /** What a reader does with a frame. */
     enum Kind {
-        /** Forget everything; these events make the picture of the last minutes. */
+        /**
+ * Replaces the reader's state with the events of the last minutes.
+ */
         WHOLE,
         CHANGES,
         /** Nothing has changed. */

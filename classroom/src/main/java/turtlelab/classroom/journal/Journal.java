@@ -15,8 +15,7 @@ import turtlelab.classroom.picture.Summary;
 import turtlelab.join.base.Clock;
 
 /**
- * Takes events from those who look, adds the words for them, and keeps the last ten minutes for
- * those who read. Any thread may use it; nobody who tells an event waits for a reader.
+ * A journal that collects events, adds captions and timeline entries, and retains the last ten minutes. Thread-safe; publishers never wait for readers.
  */
 public final class Journal implements Feed {
     private static final Duration GATHERING = Duration.ofMillis(40);
@@ -33,11 +32,10 @@ public final class Journal implements Feed {
     private long lastRead;
 
     /**
-     * An empty journal.
-     *
-     * @param beat after so long a reader is told that nothing has changed
-     * @param keeper is given every event that is news, and never waits
-     */
+ * Creates an empty journal.
+ * @param beat the idle time after which a reader gets a heartbeat
+ * @param keeper receives every new event; must not block
+ */
     public Journal(InstantSource wall, Clock time, Duration beat, Consumer<Seen> keeper) {
         this.wall = wall;
         this.time = time;
@@ -47,23 +45,29 @@ public final class Journal implements Feed {
         lastRead = time.nanos();
     }
 
-    /** Begins with what an earlier journal has kept; of the time since, nothing is known. */
+    /**
+ * Restores the events of an earlier journal; the state since then is unknown.
+ */
     public synchronized void recall(List<Seen> earlier) {
         earlier.forEach(this::add);
         for (var name : picture.nodes()) {
-            add(new Seen(lastAt, new Event.Node(name, Event.Condition.UNKNOWN, "nobody looked")));
+            add(new Seen(lastAt, new Event.Node(name, Event.Condition.UNKNOWN, "not observed")));
         }
         if (!earlier.isEmpty()) {
-            add(new Seen(lastAt, new Event.Caption("Nobody looked.")));
+            add(new Seen(lastAt, new Event.Caption("Not observed.")));
         }
     }
 
-    /** Drops a state that is known already. */
+    /**
+ * Publishes an event, unless it repeats the current state.
+ */
     public void tell(Event event) {
         tell(List.of(event));
     }
 
-    /** The same for events of one look, between which there is nothing to say. */
+    /**
+ * Publishes the events of one poll, with no caption between them.
+ */
     public synchronized void tell(List<Event> events) {
         long last = window.last();
         var first = picture;
@@ -74,7 +78,7 @@ public final class Journal implements Feed {
                 new Narrator(before).of(event).forEach(this::note);
             }
         }
-        if (!picture.equals(first)) { // messages, which are most events, change no picture
+        if (!picture.equals(first)) { // most events are messages, which do not change the view
             caption();
         }
         if (window.last() != last) {
@@ -105,7 +109,9 @@ public final class Journal implements Feed {
         return picture;
     }
 
-    /** Whether somebody has asked for events in the last seconds. */
+    /**
+ * Whether a reader has polled in the last seconds.
+ */
     public synchronized boolean isRead() {
         return time.since(lastRead).compareTo(FORGOTTEN) < 0;
     }
@@ -114,29 +120,30 @@ public final class Journal implements Feed {
     public Frame next(Optional<String> after) throws InterruptedException {
         var number = after.flatMap(this::numberOf);
         if (number.isPresent() && awaitMore(number.get())) {
-            time.pause(GATHERING); // one cause has many effects: they travel together
+            time.pause(GATHERING); // batch the events that one cause triggers
         }
         return frame(number);
     }
 
     /**
-     * The same for a reader in this process; one who is too far behind misses what was between.
-     *
-     * @param after the number of the last event that he has, 0 at first
-     */
+ * Polls for an in-process reader; one that is too far behind misses events.
+ * @param after the number of the reader's last event, 0 at first
+ */
     public synchronized News news(long after) throws InterruptedException {
         awaitMore(after);
         var lines = window.after(after).orElse(List.of());
         return new News(window.last(), lines.stream().map(Window.Line::seen).toList(), picture);
     }
 
-    /** Events up to this number, and the picture after them. */
+    /**
+ * The events up to this number, and the resulting view.
+ */
     public record News(long last, List<Seen> events, Picture picture) {}
 
     private synchronized boolean awaitMore(long number) throws InterruptedException {
         lastRead = time.nanos();
         if (window.last() == number) {
-            TimeUnit.NANOSECONDS.timedWait(this, beat.toNanos()); // waking early is a beat, too
+            TimeUnit.NANOSECONDS.timedWait(this, beat.toNanos()); // a spurious wakeup is a heartbeat
         }
         return window.last() != number;
     }

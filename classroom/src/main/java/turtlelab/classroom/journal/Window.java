@@ -13,14 +13,18 @@ import turtlelab.classroom.event.EventJson;
 import turtlelab.classroom.event.Seen;
 import turtlelab.classroom.picture.Picture;
 
-/** The last events, numbered from 1, and the picture that all older ones have left. */
+/**
+ * A sliding window of events, numbered from 1, with the state that evicted events produced.
+ */
 final class Window {
     static final Duration SPAN = Duration.ofMinutes(10);
 
     /** In characters of JSON. */
     static final int MOST = 16 << 20;
 
-    /** Of one frame, in characters; a whole one may have as much again for the story before. */
+    /**
+ * The frame limit in characters; a full frame may add as much again of earlier events.
+ */
     static final int DETAIL = 1 << 20;
 
     private final Deque<Line> lines = new ArrayDeque<>();
@@ -28,7 +32,9 @@ final class Window {
     private long last;
     private long size;
 
-    /** An event, written once for all readers. */
+    /**
+ * An event, serialized once for all readers.
+ */
     record Line(Seen seen, String json) {
         Line(Seen seen) {
             this(seen, EventJson.write(seen));
@@ -51,14 +57,18 @@ final class Window {
         return last;
     }
 
-    /** Empty when some of them are gone, or they are too much for a frame. */
+    /**
+ * Returns empty if some events were evicted or they exceed a frame.
+ */
     Optional<List<Line>> after(long number) {
         long wanted = last - number;
         var newest = newest(lines.reversed().stream().limit(Math.max(0, wanted)));
         return newest.size() == wanted ? Optional.of(newest) : Optional.empty();
     }
 
-    /** All of the last moments; before them who led, who fell and what was broken. */
+    /**
+ * Returns all recent events, preceded by the significant older ones.
+ */
     List<Line> whole() {
         var detail = newest(lines.reversed().stream());
         var older = lines.stream().limit(lines.size() - detail.size()).toList();
@@ -76,7 +86,9 @@ final class Window {
                 .toList();
     }
 
-    /** Whether it is rare, and tells what has become of the cluster. */
+    /**
+ * Whether the event is a rare change of cluster state.
+ */
     static boolean isStory(Event event) {
         return switch (event) {
             case Event.Log _, Event.Patience _, Event.Message _, Event.Flow _ -> false;
@@ -93,7 +105,9 @@ final class Window {
         return picture;
     }
 
-    /** These states, as they were when the lines begin. */
+    /**
+ * Stamps the states with the time of the first line.
+ */
     private static Stream<Line> at(List<Line> lines, Stream<Event> states) {
         long at = lines.isEmpty() ? 0 : lines.getFirst().seen().at();
         return states.map(it -> new Line(new Seen(at, it)));

@@ -8,11 +8,10 @@ import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.Learned;
 
 /**
- * One lesson, as its folder tells it.
- *
- * @param name that of its folder, without the number
- * @param after the lesson that it builds on
- * @param learned words that commands print, by the names under which texts and checks use them
+ * A lesson, as loaded from its directory.
+ * @param name the directory name without the number
+ * @param after the prerequisite lesson
+ * @param learned values captured from command output, by placeholder name
  */
 public record Lesson(
         String name,
@@ -30,7 +29,9 @@ public record Lesson(
         return steps.get(number - 1);
     }
 
-    /** The lab in which this step is played: its own, or the latest one before it. */
+    /**
+ * The lab setup for this step: its own, or the latest one before it.
+ */
     public Start startOf(int number) {
         return steps.subList(0, number).reversed().stream()
                 .flatMap(step -> step.start().stream())
@@ -43,7 +44,9 @@ public record Lesson(
         return steps.stream().flatMap(Step::clauses);
     }
 
-    /** Whether one of its solutions has this verb of labctl. */
+    /**
+ * Whether any of its solutions uses this labctl command.
+ */
     public boolean uses(String verb) {
         return steps.stream()
                 .flatMap(step -> step.solve().stream())

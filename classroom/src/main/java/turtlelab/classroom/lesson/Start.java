@@ -5,14 +5,12 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The lab that a lesson begins with; it is made in the order of these components.
- *
- * @param serve commands that run in the background as long as the lab
- * @param first lines that are played before there is a node
- * @param nodes so many found a cluster, and run
- * @param waiting the nodes behind those, which are made and not started, with flags of their own;
- *     those without flags are founders, too
- * @param then lines that are played last
+ * The initial lab of a lesson, set up in the order of these components.
+ * @param serve commands that run in the background for the lab's lifetime
+ * @param first lines run before any node exists
+ * @param nodes the number of nodes that bootstrap the cluster
+ * @param waiting the flags of further nodes that are created but not started; those without flags are initial members too
+ * @param then lines run last
  */
 public record Start(
         List<Line.Run> serve,

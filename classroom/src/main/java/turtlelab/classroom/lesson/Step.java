@@ -7,10 +7,9 @@ import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.Condition;
 
 /**
- * One thing to do.
- *
- * @param recorded what is read in its place where its lab needs an etcd, and there is none
- * @param start a new lab for this step and those behind it
+ * One task of a lesson.
+ * @param recorded the text shown instead if the step needs etcd and none is installed
+ * @param start a new lab for this and the following steps
  */
 public record Step(
         String name,
@@ -23,10 +22,9 @@ public record Step(
         List<Line> solve) {
 
     /**
-     * What to guess before the deed.
-     *
-     * @param right the number of the right answer, from 1
-     */
+ * A prediction asked before the action.
+ * @param right the number of the right answer, from 1
+ */
     public record Question(String ask, List<String> answers, int right, String because) {}
 
     /** All that it checks or waits for. */

@@ -11,7 +11,9 @@ import turtlelab.classroom.hand.Deed;
 import turtlelab.classroom.hand.Hands;
 import turtlelab.classroom.web.Refusal;
 
-/** The hands as JSON: {@code {"verb": "kill", "words": ["turtle1"], "despite": "…"}}. */
+/**
+ * The HTTP handlers for actions: {@code {"verb": "kill", "words": ["turtle1"], "despite": "…"}}.
+ */
 record Deeds(Hands hands) {
     void whatIf(JsonNode body, Context http) throws InterruptedException {
         var forecast = hands.whatIf(deed(body));
@@ -33,10 +35,10 @@ record Deeds(Hands hands) {
                 Arrays.stream(Deed.Verb.values())
                         .filter(known -> word(known).equals(body.path("verb").textValue()))
                         .findFirst()
-                        .orElseThrow(() -> new Refusal(400, "The page knows no such verb."));
+                        .orElseThrow(() -> new Refusal(400, "Unknown action."));
         var words = body.path("words");
         if (!words.isArray() || !words.valueStream().allMatch(JsonNode::isTextual)) {
-            throw new Refusal(400, "The words of a verb are a list of strings.");
+            throw new Refusal(400, "'words' must be a list of strings.");
         }
         try {
             return new Deed(verb, words.valueStream().map(JsonNode::textValue).toList());

@@ -13,7 +13,9 @@ import java.util.Optional;
 import turtlelab.classroom.journal.Feed;
 import turtlelab.classroom.web.Refusal;
 
-/** The browsers that follow the feed as server-sent events, each at its own pace. */
+/**
+ * The server-sent event streams to browsers, each at its own pace.
+ */
 final class Readers {
     static final int MOST = 32;
 
@@ -28,7 +30,9 @@ final class Readers {
         this.lastLeft = clock.instant();
     }
 
-    /** Returns when the reader has gone, or has taken nothing for the site's patience. */
+    /**
+ * Returns when the reader disconnects or stalls for the server's idle timeout.
+ */
     void serve(Context http) throws InterruptedException {
         enter();
         try {

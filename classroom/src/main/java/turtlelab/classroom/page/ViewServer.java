@@ -9,7 +9,9 @@ import turtlelab.classroom.hand.Hands;
 import turtlelab.classroom.journal.Feed;
 import turtlelab.classroom.web.Site;
 
-/** Serves the picture of one lab to browsers, and does what they ask for. */
+/**
+ * An HTTP server for the live view of one lab and its actions.
+ */
 public final class ViewServer implements AutoCloseable {
     private final Site site;
     private final Readers readers;
@@ -20,10 +22,9 @@ public final class ViewServer implements AutoCloseable {
     }
 
     /**
-     * Listens, on any free port if that is 0.
-     *
-     * @throws IOException with a sentence that names the cure, if it cannot listen there
-     */
+ * Starts listening; port 0 picks a free one.
+ * @throws IOException if it cannot listen; the message names the fix
+ */
     public static ViewServer start(InetSocketAddress where, Feed feed, Hands hands)
             throws IOException {
         return start(where, new Readers(feed, InstantSource.system()), hands, Site.PATIENCE);
@@ -51,7 +52,9 @@ public final class ViewServer implements AutoCloseable {
         return site.address();
     }
 
-    /** For how long nobody has been looking; zero while somebody is. */
+    /**
+ * The time since the last reader left; zero while one is connected.
+ */
     public Duration unread() {
         return readers.unread();
     }

@@ -1,4 +1,6 @@
-/** The live picture in a browser: its files, its stream and its hands. */
+/**
+ * The live view in a browser: its files, event stream and actions.
+ */
 @NullMarked
 package turtlelab.classroom.page;
 

@@ -8,9 +8,13 @@ import turtlelab.classroom.event.Event.Condition;
 import turtlelab.classroom.event.Event.Moment;
 import turtlelab.classroom.event.Event.Topic;
 
-/** Says which changes of a picture belong on the time line, and in which words. */
+/**
+ * A mapper from state changes to timeline entries.
+ */
 public record Narrator(Picture before) {
-    /** The moments of an event that is news. */
+    /**
+ * Returns the timeline entries for a new event.
+ */
     public List<Moment> of(Event event) {
         var moments =
                 switch (event) {
@@ -25,13 +29,15 @@ public record Narrator(Picture before) {
         return moments.toList();
     }
 
-    /** How time runs at this rate. */
+    /**
+ * Describes this clock rate.
+ */
     static String pace(double rate) {
         if (rate == 0) {
-            return "time goes by hand";
+            return "time is stepped manually";
         }
         return rate >= 1
-                ? "time runs at full speed"
+                ? "time runs at normal speed"
                 : "time runs %d times slower".formatted(Math.round(1 / rate));
     }
 
@@ -44,8 +50,8 @@ public record Narrator(Picture before) {
                 switch (node.condition()) {
                     case STOPPED -> "has stopped";
                     case PAUSED -> "is paused";
-                    case UNKNOWN -> was.get() == Condition.STOPPED ? "starts" : "does not answer";
-                    case HEALTHY -> before.answers(node.name()) ? "" : "answers";
+                    case UNKNOWN -> was.get() == Condition.STOPPED ? "starts" : "does not respond";
+                    case HEALTHY -> before.answers(node.name()) ? "" : "responds";
                     case UNHEALTHY -> "cannot serve: " + node.reason();
                 };
         return about(Topic.NODE, node.name(), words);
@@ -59,11 +65,11 @@ public record Narrator(Picture before) {
         var words =
                 switch (role.role()) {
                     case LEADER -> "leads in term " + role.term();
-                    case CANDIDATE -> "asks for votes in term " + role.term();
-                    case ASKING -> "asks whether it could win";
+                    case CANDIDATE -> "requests votes in term " + role.term();
+                    case ASKING -> "starts a pre-vote";
                     case FOLLOWER, LEARNER ->
                             was.filter(it -> it.role() == Event.Office.LEADER).isPresent()
-                                    ? "leads no more"
+                                    ? "steps down"
                                     : "";
                 };
         return about(Topic.ELECTION, role.name(), words);
@@ -72,7 +78,7 @@ public record Narrator(Picture before) {
     private Stream<Moment> members(List<Event.Member> now) {
         var then = before.members();
         if (then.isEmpty() || now.isEmpty()) {
-            return Stream.empty(); // the first look at a lab, or the last
+            return Stream.empty(); // the first or last poll of a lab
         }
         var gone =
                 then.stream()
@@ -85,7 +91,7 @@ public record Narrator(Picture before) {
 
     private String change(Event.Member member) {
         return same(before.members(), member)
-                .map(was -> was.learner() && !member.learner() ? "gets its vote" : "")
+                .map(was -> was.learner() && !member.learner() ? "is promoted to voter" : "")
                 .orElse(member.learner() ? "is added as a learner" : "is added as a voter");
     }
 

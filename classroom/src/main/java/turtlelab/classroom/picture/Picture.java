@@ -8,16 +8,22 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.event.Event;
 
-/** A lab at one moment: the latest of each state that events have told. */
+/**
+ * An immutable view of a lab: the latest event of each kind of state.
+ */
 public final class Picture {
-    /** So much of the end of a log is kept. */
+    /**
+ * The number of log entries retained.
+ */
     static final int ENTRIES = 64;
 
     private static final Picture NOTHING = new Picture(Map.of());
 
     private final Map<Slot, Event> states;
 
-    /** Where a state is kept; the name is empty for one of the whole lab. */
+    /**
+ * The key of a state; the name is empty for lab-wide state.
+ */
     private record Slot(Class<? extends Event> type, String name) {}
 
     private Picture(Map<Slot, Event> states) {
@@ -28,14 +34,18 @@ public final class Picture {
         return NOTHING;
     }
 
-    /** Whether this is no state that is known already, nor one of a node that the lab has not. */
+    /**
+ * False for a duplicate state, or a state of a node that is not in the lab.
+ */
     public boolean isNews(Event event) {
         return slot(event)
                 .map(slot -> isHere(slot) && !merged(event).equals(states.get(slot)))
                 .orElse(true);
     }
 
-    /** The picture after this event. */
+    /**
+ * Returns the view after this event.
+ */
     public Picture with(Event event) {
         var slot = slot(event);
         if (slot.isEmpty()) {
@@ -47,12 +57,14 @@ public final class Picture {
             next.keySet().removeIf(it -> !it.name().isEmpty() && !lab.nodes().contains(it.name()));
         }
         if (event instanceof Event.Node node && node.condition() == Event.Condition.STOPPED) {
-            next.remove(new Slot(Event.Role.class, node.name())); // it ends with the process
+            next.remove(new Slot(Event.Role.class, node.name())); // the role ends with the process
         }
         return new Picture(next);
     }
 
-    /** Events that make the same picture of nothing. */
+    /**
+ * Returns events that rebuild this view from an empty one.
+ */
     public List<Event> events() {
         return states.values().stream()
                 .sorted(Comparator.comparing(it -> !(it instanceof Event.Lab)))
@@ -78,7 +90,9 @@ public final class Picture {
         };
     }
 
-    /** Empty unless the node answers: never as it last was. */
+    /**
+ * Empty unless the node responds, so never stale.
+ */
     public Optional<Event.Role> role(String name) {
         return lastRole(name).filter(_ -> answers(name));
     }
@@ -87,12 +101,16 @@ public final class Picture {
         return state(Event.Role.class, name);
     }
 
-    /** Empty unless the node answers. */
+    /**
+ * Empty unless the node responds.
+ */
     public Optional<Event.Log> log(String name) {
         return state(Event.Log.class, name).filter(_ -> answers(name));
     }
 
-    /** Those who hold this office, the highest term first. */
+    /**
+ * Returns the nodes in this role, highest term first.
+ */
     public List<Event.Role> holders(Event.Office office) {
         return nodes().stream()
                 .flatMap(name -> role(name).stream())
@@ -113,14 +131,18 @@ public final class Picture {
         return members().stream().filter(it -> it.name().equals(name)).findFirst();
     }
 
-    /** The names of those with a vote; all nodes until a member has told. */
+    /**
+ * Returns the voters' names; all nodes until the membership is known.
+ */
     public List<String> voters() {
         return members().isEmpty()
                 ? nodes()
                 : members().stream().filter(it -> !it.learner()).map(Event.Member::name).toList();
     }
 
-    /** The voters who lead, or know who does. */
+    /**
+ * Returns the voters that know a leader.
+ */
     public List<String> partakers() {
         return voters().stream()
                 .filter(name -> role(name).flatMap(Event.Role::leader).isPresent())
@@ -131,7 +153,9 @@ public final class Picture {
         return state(Event.Faults.class, "").map(Event.Faults::faults).orElse(List.of());
     }
 
-    /** How quickly the turtles' time runs. */
+    /**
+ * The rate of the lab clock.
+ */
     public double rate() {
         return state(Event.Clock.class, "").map(Event.Clock::rate).orElse(1.0);
     }

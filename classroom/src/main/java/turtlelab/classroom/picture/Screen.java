@@ -6,16 +6,22 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import turtlelab.classroom.event.Event;
 
-/** A picture for a terminal: words instead of colours. */
+/**
+ * A text rendering of the live view, for terminals.
+ */
 public record Screen(Picture picture) {
-    /** Of the rows. */
+    /**
+ * The column headings.
+ */
     public static final List<String> HEADINGS =
             List.of("NAME", "TERM", "STATE", "WRITTEN", "COMMITTED", "APPLIED", "LOG", "FAULTS");
 
     private static final int STRIP = 6;
     private static final String UNKNOWN = "?";
 
-    /** What stands above the table. */
+    /**
+ * Returns the lines above the table.
+ */
     public List<String> head() {
         var summary = new Summary(picture).text();
         return picture.rate() >= 1
@@ -45,7 +51,7 @@ public record Screen(Picture picture) {
         return switch (picture.condition(name)) {
             case STOPPED -> "stopped";
             case PAUSED -> "paused";
-            case UNKNOWN -> "not heard";
+            case UNKNOWN -> "no response";
             case HEALTHY, UNHEALTHY -> picture.role(name).map(Screen::office).orElse(UNKNOWN);
         };
     }
@@ -53,7 +59,7 @@ public record Screen(Picture picture) {
     private static String office(Event.Role role) {
         return switch (role.role()) {
             case FOLLOWER -> role.leader().map(it -> "follows " + it).orElse("no leader");
-            case LEADER, LEARNER, ASKING, CANDIDATE -> role.role().name().toLowerCase(Locale.ROOT);
+            case ASKING -> "pre-candidate"; case LEADER, LEARNER, CANDIDATE -> role.role().name().toLowerCase(Locale.ROOT);
         };
     }
 
@@ -82,7 +88,9 @@ public record Screen(Picture picture) {
         return known.map(String::valueOf).orElse(UNKNOWN);
     }
 
-    /** An event as a line of the time line, if it is one. It may hold any text of users. */
+    /**
+ * Formats an event for the timeline, if it belongs there. May contain untrusted text.
+ */
     public static Optional<String> line(Event event) {
         return Optional.ofNullable(
                 switch (event) {

@@ -6,11 +6,13 @@ import java.util.stream.Collectors;
 import turtlelab.classroom.event.Event;
 import turtlelab.join.quorum.Voters;
 
-/** The one sentence, or two, that says what happens in a picture. */
+/**
+ * A summary of the live view in one or two sentences.
+ */
 public record Summary(Picture picture) {
     public String text() {
         if (picture.nodes().isEmpty()) {
-            return "No lab is raised.";
+            return "No lab exists.";
         }
         if (picture.nodes().stream().allMatch(it -> picture.node(it).isEmpty())) {
             return "Nothing is known yet.";
@@ -38,14 +40,14 @@ public record Summary(Picture picture) {
                 .formatted(
                         leader.name(),
                         leader.term(),
-                        sums(party, "takes part", "take part"),
+                        sums(party, "is active", "are active"),
                         complaint.orElse(""));
     }
 
     private static String contested(List<Event.Role> leaders) {
         return leaders.stream()
                 .map(it -> "%s (term %d)".formatted(it.name(), it.term()))
-                .collect(Collectors.joining(" and ", "", " each say that they lead."));
+                .collect(Collectors.joining(" and ", "", " each claim to be the leader."));
     }
 
     private String leaderless() {
@@ -56,20 +58,20 @@ public record Summary(Picture picture) {
                         .filter(it -> picture.condition(it) == Event.Condition.UNKNOWN)
                         .count();
         if (answering + unknown < needed()) {
-            return "Nobody can write. " + sums(answering, "answers", "answer");
+            return "No quorum: writes fail. " + sums(answering, "responds", "respond");
         }
         if (unknown > 0) {
-            return "Nobody is heard to lead. " + sums(answering, "answers", "answer");
+            return "No leader is reachable. " + sums(answering, "responds", "respond");
         }
-        return "Nobody leads. "
+        return "No leader. "
                 + first(Event.Office.CANDIDATE)
-                        .map(it -> "%s asks for votes in term %d.".formatted(it.name(), it.term()))
+                        .map(it -> "%s requests votes in term %d.".formatted(it.name(), it.term()))
                         .or(() -> first(Event.Office.ASKING).map(Summary::asking))
-                        .orElse("The turtles wait until one loses its patience.");
+                        .orElse("Waiting for an election timeout.");
     }
 
     private static String asking(Event.Role role) {
-        return role.name() + " asks whether it could win an election.";
+        return role.name() + " starts a pre-vote.";
     }
 
     private Optional<Event.Role> first(Event.Office office) {
@@ -77,7 +79,7 @@ public record Summary(Picture picture) {
     }
 
     private String sums(long count, String one, String many) {
-        return "%d of %d %s, %d %s needed."
+        return "%d of %d %s, %d %s needed for quorum."
                 .formatted(
                         count,
                         picture.voters().size(),

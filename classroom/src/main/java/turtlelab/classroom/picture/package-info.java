@@ -1,4 +1,6 @@
-/** What events add up to, and the words for it. No clock, network or chance. */
+/**
+ * The state that events add up to, and its descriptions. No clock, network or randomness.
+ */
 @NullMarked
 package turtlelab.classroom.picture;
 

@@ -14,10 +14,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A port that listens, and the names by which it may be called.
- *
+ * A listening socket and the host names that it accepts.
  * @param hosts the first is the one that is printed
- * @param local whether only this machine reaches it
+ * @param local whether only this machine can reach it
  */
 record Door(ServerSocketChannel channel, List<String> hosts, int port, boolean local) {
     private static final int BACKLOG = 256;
@@ -47,7 +46,9 @@ record Door(ServerSocketChannel channel, List<String> hosts, int port, boolean l
         return hosts.getFirst() + ":" + port;
     }
 
-    /** Whether this is how a {@code Host} header names it. */
+    /**
+ * Whether this {@code Host} header is accepted.
+ */
     boolean isCalled(String authority) {
         var name = authority.toLowerCase(Locale.ROOT);
         return hosts.stream().anyMatch(host -> name.equals(host + ":" + port))
@@ -61,7 +62,7 @@ record Door(ServerSocketChannel channel, List<String> hosts, int port, boolean l
                         || address.isLoopbackAddress()
                         || NetworkInterface.getByInetAddress(address) != null;
         if (!ours) {
-            return where.getHostString() + " is no address of this machine: name one that is";
+            return where.getHostString() + " is not an address of this machine: name one that is";
         }
         return "port %d of %s is taken or not allowed (%s): choose another with --port"
                 .formatted(where.getPort(), where.getHostString(), cause.getMessage());

@@ -9,14 +9,18 @@ import java.io.IOException;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** The questions that a request must bear. Each throws a {@link Refusal}. */
+/**
+ * The security checks for a request. Each throws {@link Refusal} on failure.
+ */
 record Guard(Door door, Token token) {
     private static final String BEARER = "Bearer ";
     private static final Pattern JSON_TYPE = Pattern.compile("(?i)application/json\\s*(;.*)?");
     private static final JsonMapper JSON =
             JsonMapper.builder().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS).build();
 
-    /** A foreign name that points here reads nothing, and no other site is given leave. */
+    /**
+ * Rejects unknown Host headers (DNS rebinding) and CORS preflights.
+ */
     void admit(Context http) {
         if (!door.isCalled(header(http, "Host"))) {
             throw new Refusal(421, "Open the address that labctl has printed.");
@@ -29,7 +33,7 @@ record Guard(Door door, Token token) {
     void method(Context http, String wanted) {
         if (!http.req().getMethod().equals(wanted)) {
             http.header("Allow", wanted);
-            throw new Refusal(405, "Ask with " + wanted + ".");
+            throw new Refusal(405, "Use the method " + wanted + ".");
         }
     }
 
@@ -70,11 +74,11 @@ record Guard(Door door, Token token) {
         try {
             var tree = JSON.readTree(bytes);
             if (!tree.isObject()) {
-                throw new Refusal(400, "Send one object of JSON.");
+                throw new Refusal(400, "Send one JSON object.");
             }
             return tree;
         } catch (JacksonException _) {
-            throw new Refusal(400, "Send one object of JSON.");
+            throw new Refusal(400, "Send one JSON object.");
         }
     }
 

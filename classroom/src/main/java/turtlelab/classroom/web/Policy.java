@@ -7,7 +7,9 @@ import org.eclipse.jetty.io.Content;
 import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
-/** What every answer tells the browser: nothing foreign, nothing inline, nothing kept. */
+/**
+ * The headers of every response: no foreign or inline content, and no caching.
+ */
 final class Policy {
     static final String TEXT = "text/plain; charset=utf-8";
 
@@ -28,7 +30,9 @@ final class Policy {
 
     private Policy() {}
 
-    /** For what Jetty refuses before any route sees it; repeats nothing of the request. */
+    /**
+ * Handles errors that Jetty raises before routing; echoes nothing of the request.
+ */
     static boolean answerError(Response response, Callback done) {
         HEADERS.forEach(response.getHeaders()::put);
         response.getHeaders().put(HttpHeader.CONTENT_TYPE, TEXT);

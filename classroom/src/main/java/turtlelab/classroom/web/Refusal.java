@@ -1,6 +1,8 @@
 package turtlelab.classroom.web;
 
-/** Ends a request with a status and one sentence as plain text. */
+/**
+ * Thrown to fail a request with an HTTP status and a plain-text message.
+ */
 public final class Refusal extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -8,8 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The table of a site. A path is entered by what it is for, and so gets its guards: there is no way
- * to enter one without them. Whoever answers may throw a {@link Refusal}.
+ * A routing table in which a path is registered by purpose and always gets the matching security checks. Handlers may throw {@link Refusal}.
  */
 public final class Routes {
     private static final int LARGEST_CHANGE = 64 * 1024;
@@ -23,12 +22,16 @@ public final class Routes {
         this.files = files;
     }
 
-    /** Answers a request without a body. */
+    /**
+ * A handler for a request without a body.
+ */
     public interface Reading {
         void answer(Context http) throws IOException, InterruptedException;
     }
 
-    /** Answers a request whose body is an object of JSON. */
+    /**
+ * A handler for a request with a JSON object as its body.
+ */
     public interface Change {
         void answer(JsonNode body, Context http) throws IOException, InterruptedException;
     }
@@ -80,7 +83,7 @@ public final class Routes {
         } catch (Refusal refusal) {
             refuse(http, refusal);
         } catch (InterruptedException _) {
-            refuse(http, new Refusal(503, "The server ends."));
+            refuse(http, new Refusal(503, "The server is shutting down."));
         }
     }
 

@@ -17,12 +17,12 @@ import org.eclipse.jetty.util.VirtualThreads;
 import org.eclipse.jetty.util.thread.QueuedThreadPool;
 
 /**
- * One page with its data, on one port. Its files are the resources of a package of the classroom:
- * {@code /} is that package's {@code index.html}, {@code /FOLDER/NAME} are its other files, and
- * {@code /web/NAME} those that all pages share. Each request has a virtual thread.
+ * An HTTP server for one page and its data. It serves the resources of one classroom package: {@code /} is its {@code index.html}, {@code /FOLDER/NAME} its other files, and {@code /web/NAME} the shared ones. Each request has a virtual thread.
  */
 public final class Site implements AutoCloseable {
-    /** After this long a connection that neither sends nor takes a byte is closed. */
+    /**
+ * An idle connection is closed after this long.
+ */
     public static final Duration PATIENCE = Duration.ofSeconds(30);
 
     private static final int THREADS = 8;
@@ -47,11 +47,10 @@ public final class Site implements AutoCloseable {
     }
 
     /**
-     * Listens, on any free port if that is 0.
-     *
-     * @param folder the last name of the package whose resources are the page
-     * @throws IOException with a sentence that names the cure, if it cannot listen there
-     */
+ * Starts listening; port 0 picks a free one.
+ * @param folder the last segment of the package that holds the page
+ * @throws IOException if it cannot listen; the message names the fix
+ */
     public static Site start(InetSocketAddress where, String folder, Consumer<Routes> table)
             throws IOException {
         return start(where, folder, PATIENCE, table);
@@ -92,7 +91,7 @@ public final class Site implements AutoCloseable {
         config.startup.showOldJavalinVersionWarning = false;
         config.startup.startupWatcherEnabled = false;
         config.http.compressionStrategy = CompressionStrategy.NONE;
-        // Jetty would ask the management beans, and to set those up is a quarter of the start.
+        // Otherwise Jetty initializes JMX, which takes a quarter of the startup time.
         System.getProperties().putIfAbsent("org.eclipse.jetty.util.referencesPerCacheLine", "16");
         var threads = new QueuedThreadPool(THREADS, 2);
         threads.setName("site");

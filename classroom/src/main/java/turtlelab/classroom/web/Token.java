@@ -6,7 +6,9 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 
-/** A secret of 128 random bits, which does not print itself. */
+/**
+ * A secret of 128 random bits, which {@code toString} does not reveal.
+ */
 public final class Token {
     private static final SecureRandom CHANCE = new SecureRandom();
     private static final int BYTES = 16;
@@ -27,7 +29,9 @@ public final class Token {
         return text;
     }
 
-    /** Takes the same time wherever the two differ. */
+    /**
+ * Compares in constant time.
+ */
     public boolean is(String offered) {
         return MessageDigest.isEqual(text.getBytes(UTF_8), offered.getBytes(UTF_8));
     }

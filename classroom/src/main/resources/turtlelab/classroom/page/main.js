@@ -1,5 +1,5 @@
 // @ts-check
-// The page is a function of a journal and a time: live, standing and replayed are one thing.
+// The page is a function of a journal and a time: live, frozen and replay share one path.
 
 import { Headline } from "./draw/headline.js";
 import { Lists } from "./draw/lists.js";
@@ -16,8 +16,8 @@ import { Replay } from "./panel/replay.js";
 import { SlowMotion } from "./panel/slow-motion.js";
 import { Stream } from "./stream.js";
 
-/** Thirty pictures a second leave the processor to the turtles. */
-const BETWEEN_PICTURES = 30;
+/** About 30 frames a second, to leave CPU for the nodes. */
+const FRAME_INTERVAL = 30;
 
 const stream = new Stream();
 const playhead = new Playhead();
@@ -40,7 +40,7 @@ let drawnAt = -Infinity;
 /** @param {number} tick */
 function draw(tick) {
   requestAnimationFrame(draw);
-  if (tick - drawnAt < BETWEEN_PICTURES) return;
+  if (tick - drawnAt < FRAME_INTERVAL) return;
   drawnAt = tick;
   const { journal } = stream;
   const now = stream.now();

@@ -1,18 +1,18 @@
 // @ts-check
-// All that a part of the page is given to draw itself from.
+// The input from which each part of the page draws itself.
 
 /**
  * What the user has picked.
  * @typedef {object} Choice
  * @property {string} turtle
  * @property {number} [message] one that is held
- * @property {import("./panel/proposal.js").Trial} [trial] a deed that is thought about
+ * @property {import("./panel/proposal.js").Trial} [trial] the action being previewed
  */
 
 /**
  * @typedef {object} Scene
  * @property {import("./model/journal.js").Journal} journal
- * @property {number} now by the server's clock; 0 before its first word
+ * @property {number} now by the server's clock; 0 before the first frame
  * @property {number} time the moment that is shown
  * @property {boolean} live whether that is the present
  * @property {import("./model/state.js").State} state at that moment

@@ -1,6 +1,6 @@
 // @ts-check
-// Follows the server, and finds its way back to it. By fetch: EventSource sends no token, and gives
-// up for ever after one answer that is no stream.
+// The event stream, with reconnection. It uses fetch because EventSource sends no token and gives
+// up for good after one response that is not a stream.
 
 /** @import { Seen } from "./model/events.js" */
 /** @import { Frame } from "./model/frames.js" */
@@ -9,14 +9,14 @@ import { Frames } from "./model/frames.js";
 import { Journal } from "./model/journal.js";
 import { ServerClock } from "./model/server-clock.js";
 
-const THREE_BEATS = 3000;
+const IDLE_TIMEOUT = 3000;
 const PAUSES = [500, 1000, 2000, 4000];
-const LONGEST_PAUSE = 5000;
+const MAX_PAUSE = 5000;
 
 export class Stream {
   journal = new Journal();
   /**
-   * Since when nothing comes, and the server's sentence if it has refused.
+   * When the connection was lost, and the server's error message, if any.
    * @type {{since: number, why: string} | undefined}
    */
   lost;
@@ -25,7 +25,7 @@ export class Stream {
   #heard = 0;
   #failures = 0;
 
-  /** The server's time; it stands while the server is lost. */
+  /** The server's time; frozen while disconnected. */
   now() {
     return this.lost ? this.#heard : this.#clock.now(performance.now());
   }
@@ -42,14 +42,14 @@ export class Stream {
         (failure) => (failure instanceof Refusal ? failure.message : ""),
       );
       this.lost = { since: this.#heard, why };
-      const pause = PAUSES[this.#failures++] ?? LONGEST_PAUSE;
+      const pause = PAUSES[this.#failures++] ?? MAX_PAUSE;
       await new Promise((resolve) => setTimeout(resolve, pause));
     }
   }
 
   async #listen() {
     const line = new AbortController();
-    let watchdog = setTimeout(() => line.abort(), THREE_BEATS);
+    let watchdog = setTimeout(() => line.abort(), IDLE_TIMEOUT);
     try {
       const headers = this.#lastId ? { "Last-Event-ID": this.#lastId } : undefined;
       const { body } = await read("/events", { headers, signal: line.signal });
@@ -61,7 +61,7 @@ export class Stream {
           this.#take(frame, fresh);
           fresh = false;
         }
-        watchdog = setTimeout(() => line.abort(), THREE_BEATS);
+        watchdog = setTimeout(() => line.abort(), IDLE_TIMEOUT);
       }
     } finally {
       clearTimeout(watchdog);
@@ -71,7 +71,7 @@ export class Stream {
 
   /**
    * @param {Frame} frame
-   * @param {boolean} fresh whether it is the first on its connection, and so brings the past
+   * @param {boolean} fresh whether it is the first on its connection, and so has old events
    */
   #take({ id, event, data }, fresh) {
     /** @type {{now: number, events?: Seen[]}} */

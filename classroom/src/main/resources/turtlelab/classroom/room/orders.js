@@ -15,7 +15,7 @@ const dialog = /** @type {HTMLDialogElement} */ (byId("sure"));
 let addressee;
 
 /**
- * Gives an order, and says what came of it.
+ * Sends a command to the room and shows the result.
  * @param {string} name
  * @param {object} body
  * @param {(answer: any) => string} then
@@ -60,7 +60,7 @@ function say() {
 
 function save() {
   give("export", {}, ({ csv }) => {
-    // Without the mark some spreadsheets do not take the file for UTF-8.
+    // Without a BOM some spreadsheets do not take the file for UTF-8.
     const href = URL.createObjectURL(new Blob(["\ufeff", csv], { type: "text/csv" }));
     element("a", { href, download: "room.csv" }).click();
     URL.revokeObjectURL(href);
@@ -79,7 +79,7 @@ export const actions = {
       () => give("reset", { seat: seat.seat }, () => `Sent the reset to ${who(seat)}.`),
     ),
   dismiss: (seat) =>
-    ifSure("Dismiss", `Dismiss ${who(seat)}? Their lab goes on, and they share no more.`, () =>
+    ifSure("Dismiss", `Dismiss ${who(seat)}? Sharing stops; their lab keeps running.`, () =>
       give("dismiss", { seat: seat.seat, reason: "" }, () => `Dismissed ${who(seat)}.`),
     ),
 };

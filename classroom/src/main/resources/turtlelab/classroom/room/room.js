@@ -1,5 +1,5 @@
 // @ts-check
-// Asks for the roll each second, and says so when it is not fresh.
+// Polls the roster every second, and warns when it is stale.
 
 import { change, Refusal } from "../web/server.js";
 import { byId, element, write } from "../web/text.js";
@@ -8,7 +8,7 @@ import { Table } from "./table.js";
 import { byLesson, summary } from "./words.js";
 
 const PAUSE_MILLIS = 1000;
-const PATIENCE_MILLIS = 10_000;
+const TIMEOUT_MILLIS = 10_000;
 const table = new Table(/** @type {HTMLTableElement} */ (byId("table")), actions);
 let heard = new Date();
 
@@ -35,13 +35,13 @@ function warn(sentence) {
 }
 
 async function follow() {
-  const late = new Promise((_, giveUp) => setTimeout(giveUp, PATIENCE_MILLIS));
+  const late = new Promise((_, giveUp) => setTimeout(giveUp, TIMEOUT_MILLIS));
   try {
     show(await Promise.race([change("/order/show", {}), late]));
     heard = new Date();
     warn("");
   } catch (failure) {
-    const gone = `The room has not answered since ${heard.toLocaleTimeString()}. All labs go on.`;
+    const gone = `Disconnected since ${heard.toLocaleTimeString()}. All labs keep running.`;
     warn(failure instanceof Refusal ? failure.message : gone);
   }
   setTimeout(follow, PAUSE_MILLIS);

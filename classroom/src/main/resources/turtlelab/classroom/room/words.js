@@ -1,5 +1,5 @@
 // @ts-check
-// A seat as the server tells it, and the page's words for it.
+// A seat as the server reports it, and its text formatting.
 
 /**
  * @typedef {object} Seat

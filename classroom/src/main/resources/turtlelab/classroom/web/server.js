@@ -10,17 +10,17 @@ function keepToken() {
 }
 
 keepToken();
-// The address of a server that has started anew differs only behind "#", which loads nothing.
+// A restarted server's URL differs only in the fragment, which does not trigger a page load.
 addEventListener("hashchange", () => keepToken() && location.reload());
 
-/** The server has answered, and said no. */
+/** An error response from the server. */
 export class Refusal extends Error {}
 
 /**
  * A GET.
  * @param {string} path
  * @param {{headers?: Record<string, string>, signal?: AbortSignal}} more
- * @throws {Refusal} with the server's sentence
+ * @throws {Refusal} with the server's message
  */
 export function read(path, more = {}) {
   return call(path, more);
@@ -30,7 +30,7 @@ export function read(path, more = {}) {
  * A POST of JSON, answered by JSON or by nothing.
  * @param {string} path
  * @param {object} body
- * @throws {Refusal} with the server's sentence
+ * @throws {Refusal} with the server's message
  */
 export async function change(path, body) {
   const answer = await call(path, {

@@ -4,7 +4,7 @@
 const UNSEEN = /[\p{Cc}\p{Zl}\p{Zp}\u061c\u200b\u200e\u200f\u202a-\u202e\u2060-\u2069\ufeff]/gu;
 
 /**
- * Spells out the characters that would hide or turn the text around them.
+ * Escapes the characters that would hide or reorder the text around them.
  * @param {string} text
  */
 export function visible(text) {
@@ -36,7 +36,7 @@ export function element(tag, attributes = {}, ...children) {
 }
 
 /**
- * Changes the text only if it is another, so that a screen reader does not say it again.
+ * Changes the text only if it differs, so that a screen reader does not say it again.
  * @param {Element} place
  * @param {string} text
  */

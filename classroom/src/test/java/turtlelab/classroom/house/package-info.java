@@ -1,4 +1,6 @@
-/** The rules of the house. */
+/**
+ * Architecture tests.
+ */
 @NullMarked
 package turtlelab.classroom.house;
 

@@ -3,7 +3,9 @@ package turtlelab.classroom.incident;
 import java.util.List;
 import java.util.Map;
 
-/** Shifts at {@code amnesia}, whose par is four minutes and four steps. */
+/**
+ * Attempts at {@code amnesia}, whose par is four minutes and four steps.
+ */
 final class Played {
     static final Shift SHIFT = shift("amnesia", false);
 

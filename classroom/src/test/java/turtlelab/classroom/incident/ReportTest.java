@@ -34,7 +34,7 @@ class ReportTest {
         assertThat(new Report(account).debrief(80))
                 .containsSequence(
                         "   0:01  labctl status",
-                        "   0:01  Hint: What were the last words of turtle3?",
+                        "   0:01  Hint: What did turtle3 log before it exited?",
                         "   0:02  labctl logs turtle3 [first sign]",
                         "   0:03  labctl logs turtle1",
                         "   1:01  labctl replace turtle3 [step]",

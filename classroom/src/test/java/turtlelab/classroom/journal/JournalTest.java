@@ -80,7 +80,7 @@ class JournalTest {
         assertThat(changes.json())
                 .contains("{\"type\":\"node\",\"at\":1000000,\"name\":\"t3\"")
                 .contains("\"condition\":\"stopped\"")
-                .contains("t3 has stopped", "2 of 3 take part")
+                .contains("t3 has stopped", "2 of 3 are active")
                 .doesNotContain("\"lab\"");
         assertThat(next(changes).kind()).isEqualTo(Feed.Kind.BEAT);
     }

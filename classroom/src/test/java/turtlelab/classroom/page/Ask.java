@@ -11,7 +11,9 @@ import java.net.URI;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One request to a server of this test, written by hand: clients would not let us choose Host. */
+/**
+ * A raw HTTP request to a test's server, since HTTP clients do not allow setting Host.
+ */
 final class Ask {
     private static final int PATIENCE_MILLIS = 30_000;
 
@@ -26,7 +28,9 @@ final class Ask {
         headers.put("Host", server.getAuthority());
     }
 
-    /** A change as the page asks for it. */
+    /**
+ * A mutating request as the page sends it.
+ */
     static Ask change(URI server, String path, String json) {
         var ask = new Ask(server, "POST", path).withTokenOf(server);
         ask.body = json;
@@ -49,7 +53,9 @@ final class Ask {
         return this;
     }
 
-    /** The whole answer. */
+    /**
+ * Reads the whole response.
+ */
     Answer answer() throws IOException {
         try (var socket = send()) {
             var parts = new String(socket.getInputStream().readAllBytes(), UTF_8);
@@ -58,7 +64,9 @@ final class Ask {
         }
     }
 
-    /** The answer up to the end of its first server-sent event. */
+    /**
+ * Reads the response up to the end of its first server-sent event.
+ */
     static Answer beginning(Socket socket) throws IOException {
         var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
         return new Answer(paragraph(lines), paragraph(lines));

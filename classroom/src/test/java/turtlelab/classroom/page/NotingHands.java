@@ -6,7 +6,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.classroom.hand.Deed;
 import turtlelab.classroom.hand.Hands;
 
-/** Notes what is done; its guard refuses to remove a member. */
+/**
+ * A fake executor that records actions; its guard refuses to remove a member.
+ */
 final class NotingHands implements Hands {
     static final String GUARD = "That would leave no majority.";
 

@@ -5,7 +5,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import turtlelab.classroom.journal.Feed;
 
-/** A feed with one frame, and beats after it. */
+/**
+ * A feed with one frame, followed by heartbeats.
+ */
 final class OneFrame implements Feed {
     static final String JSON = "{\"now\":1,\"events\":[\"schildkröte\"]}";
 

@@ -43,7 +43,7 @@ class PictureTest {
 
         assertThat(picture.leader()).isEmpty();
         assertThat(new Screen(picture).rows().getFirst())
-                .containsExactly("t1", "?", "not heard", "?", "?", "?", "", "");
+                .containsExactly("t1", "?", "no response", "?", "?", "?", "", "");
     }
 
     @Test
@@ -85,27 +85,27 @@ class PictureTest {
     @Test
     void theSummaryCountsWhoFollowsTheLeader() {
         assertThat(summary(role("t3", Office.FOLLOWER, 2, "")))
-                .isEqualTo("t1 leads in term 2. 2 of 3 take part, 2 are needed.");
+                .isEqualTo("t1 leads in term 2. 2 of 3 are active, 2 are needed for quorum.");
     }
 
     @Test
     void twoWhoSayThatTheyLeadAreBothNamed() {
         assertThat(summary(role("t2", Office.LEADER, 3, "t2")))
-                .isEqualTo("t2 (term 3) and t1 (term 2) each say that they lead.");
+                .isEqualTo("t2 (term 3) and t1 (term 2) each claim to be the leader.");
     }
 
     @Test
     void anElectionIsToldByItsCandidate() {
         assertThat(summary(node("t1", Condition.STOPPED), role("t2", Office.CANDIDATE, 3, "")))
-                .isEqualTo("Nobody leads. t2 asks for votes in term 3.");
+                .isEqualTo("No leader. t2 requests votes in term 3.");
     }
 
     @Test
     void thatNobodyCanWriteIsSaidOnlyWhenItIsKnown() {
         assertThat(summary(node("t1", Condition.STOPPED), node("t2", Condition.PAUSED)))
-                .isEqualTo("Nobody can write. 1 of 3 answers, 2 are needed.");
+                .isEqualTo("No quorum: writes fail. 1 of 3 responds, 2 are needed for quorum.");
         assertThat(summary(node("t1", Condition.UNKNOWN), node("t2", Condition.UNKNOWN)))
-                .startsWith("Nobody is heard to lead.");
+                .startsWith("No leader is reachable.");
         assertThat(new Summary(fold(healthy(3).subList(0, 1))).text())
                 .isEqualTo("Nothing is known yet.");
     }
@@ -115,7 +115,7 @@ class PictureTest {
         var follows = role("t1", Office.FOLLOWER, 3, "t2");
 
         assertThat(told(after(node("t1", Condition.PAUSED)), follows))
-                .containsExactly("t1 leads no more");
+                .containsExactly("t1 steps down");
         assertThat(told(after(node("t1", Condition.STOPPED)), follows)).isEmpty();
     }
 

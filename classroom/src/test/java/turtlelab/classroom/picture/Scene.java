@@ -9,7 +9,9 @@ import turtlelab.classroom.event.Event;
 import turtlelab.classroom.event.Event.Condition;
 import turtlelab.classroom.event.Event.Office;
 
-/** Pictures for tests, told in few words. */
+/**
+ * Builders of events and view states for tests.
+ */
 public final class Scene {
     private Scene() {}
 

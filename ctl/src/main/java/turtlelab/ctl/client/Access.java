@@ -8,9 +8,8 @@ import turtlelab.join.base.SocketUrl;
 import turtlelab.join.tls.Tls;
 
 /**
- * How a client gets in.
- *
- * @param prefersTls also to an endpoint without a scheme
+ * A client's TLS settings and login.
+ * @param prefersTls whether an endpoint without a scheme uses TLS
  */
 public record Access(Tls tls, boolean prefersTls, Optional<Login> login) {
     public static final Access OPEN = new Access(Tls.NONE, false, Optional.empty());
@@ -22,7 +21,9 @@ public record Access(Tls tls, boolean prefersTls, Optional<Login> login) {
                 : (prefersTls ? "https://" : "http://") + endpoint;
     }
 
-    /** What a channel to an endpoint is made with. */
+    /**
+ * Returns the channel credentials for an endpoint.
+ */
     public ChannelCredentials credentials(String endpoint) {
         return Tls.isWantedBy(url(endpoint))
                         || SocketUrl.parse(endpoint).filter(SocketUrl::secure).isPresent()

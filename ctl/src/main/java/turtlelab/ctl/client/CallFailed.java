@@ -2,7 +2,9 @@ package turtlelab.ctl.client;
 
 import io.grpc.Status;
 
-/** A gRPC call that failed, or of which nothing is known. */
+/**
+ * Thrown when a gRPC call fails or its outcome is unknown.
+ */
 public final class CallFailed extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -18,7 +20,9 @@ public final class CallFailed extends Exception {
         this.wasSent = wasSent;
     }
 
-    /** Who failed last. */
+    /**
+ * The endpoint that failed last.
+ */
     public String endpoint() {
         return endpoint;
     }
@@ -27,7 +31,9 @@ public final class CallFailed extends Exception {
         return status;
     }
 
-    /** Whether the endpoint may have got the request, and may have done it. */
+    /**
+ * Whether the endpoint may have received and applied the request.
+ */
     public boolean wasSent() {
         return wasSent;
     }
@@ -37,7 +43,9 @@ public final class CallFailed extends Exception {
         return status.getCode() == Status.Code.UNAVAILABLE;
     }
 
-    /** Whether the time was up before an answer came. */
+    /**
+ * Whether the deadline expired before a response.
+ */
     public boolean isTimeout() {
         return status.getCode() == Status.Code.DEADLINE_EXCEEDED;
     }

@@ -1,15 +1,23 @@
 package turtlelab.ctl.client;
 
-/** Makes connections for a command that needs several at once; who asks for one closes it. */
+/**
+ * A factory for commands that need several clients at once; the caller closes each.
+ */
 public interface Clusters {
 
-    /** With the limit of the command line on each call. */
+    /**
+ * Creates a client with the command timeout on each call.
+ */
     GrpcCluster limited();
 
-    /** Whose calls may last for as long as it takes. */
+    /**
+ * Creates a client without a call timeout.
+ */
     GrpcCluster patient();
 
-    /** How they get in. */
+    /**
+ * The clients' credentials.
+ */
     default Access access() {
         return Access.OPEN;
     }

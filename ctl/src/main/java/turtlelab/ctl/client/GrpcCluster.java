@@ -32,9 +32,7 @@ import javax.net.ssl.SSLHandshakeException;
 import turtlelab.join.base.SocketUrl;
 
 /**
- * A cluster's v3 API over gRPC, behind several endpoints. Asks them in order until one answers; a
- * write goes to the next only while it cannot have been done. When none of them answers it is asked
- * where the members are now. For one thread.
+ * A v3 gRPC client that tries its endpoints in order. A write fails over only if it cannot have been applied. If no endpoint responds, they are resolved again. Not thread-safe.
  */
 public final class GrpcCluster implements AutoCloseable {
 
@@ -46,7 +44,9 @@ public final class GrpcCluster implements AutoCloseable {
         LIBRARIES.forEach(it -> it.setLevel(Level.SEVERE));
     }
 
-    /** For a greeting, before the next endpoint has its turn. */
+    /**
+ * How long to wait for a handshake before trying the next endpoint.
+ */
     private static final Duration GREETING = Duration.ofSeconds(1);
 
     private Whereabouts whereabouts;
@@ -55,10 +55,9 @@ public final class GrpcCluster implements AutoCloseable {
     private final Map<String, ManagedChannel> channels = new HashMap<>();
 
     /**
-     * A cluster; connects when it is asked.
-     *
-     * @param endpoints {@code host:port} or URLs
-     */
+ * Creates a client that connects lazily.
+ * @param endpoints {@code host:port} or URLs
+ */
     public GrpcCluster(List<String> endpoints, Patience patience) {
         this(Whereabouts.fixed(endpoints), patience, Access.OPEN);
     }
@@ -78,17 +77,23 @@ public final class GrpcCluster implements AutoCloseable {
         return access;
     }
 
-    /** Does what may be done twice. */
+    /**
+ * Makes a call that is safe to retry.
+ */
     public <T> T read(Function<Channel, T> call) throws CallFailed {
         return ask(call, true);
     }
 
-    /** Does what must not be done twice. */
+    /**
+ * Makes a call that must not be applied twice.
+ */
     public <T> T write(Function<Channel, T> call) throws CallFailed {
         return ask(call, false);
     }
 
-    /** Asks this endpoint and no other. */
+    /**
+ * Calls this endpoint only.
+ */
     public <T> T askOnly(String endpoint, Function<Channel, T> call) throws CallFailed {
         return ask(endpoint, call, deadline(patience.call()));
     }
@@ -102,7 +107,7 @@ public final class GrpcCluster implements AutoCloseable {
             while (!waiting.isEmpty()) {
                 var endpoint = waiting.remove();
                 if (isSilent(endpoint, deadline)) {
-                    waiting.add(endpoint); // slow or paused: nobody knows yet
+                    waiting.add(endpoint); // slow or paused: try it again later
                     continue;
                 }
                 try {
@@ -117,7 +122,9 @@ public final class GrpcCluster implements AutoCloseable {
         throw failure;
     }
 
-    /** Once the time is up nobody is: the call itself then says so. */
+    /**
+ * False once the deadline has expired, so that the call itself reports the timeout.
+ */
     private boolean isSilent(String endpoint, Deadline deadline) {
         try {
             var channel = channels.computeIfAbsent(endpoint, this::open);
@@ -128,7 +135,9 @@ public final class GrpcCluster implements AutoCloseable {
         }
     }
 
-    /** Endpoints that are told now and were not before. */
+    /**
+ * Resolves the endpoints again and returns the new ones.
+ */
     private List<String> newcomers() {
         var before = endpoints();
         whereabouts = whereabouts.again();

@@ -15,7 +15,9 @@ import io.grpc.stub.MetadataUtils;
 import java.util.Set;
 import java.util.function.Function;
 
-/** Puts a user's token on each call, and gets a new one when the cluster wants that. Any thread. */
+/**
+ * An interceptor that attaches the user's token and renews it when rejected. Thread-safe.
+ */
 public final class Login implements ClientInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
@@ -47,7 +49,9 @@ public final class Login implements ClientInterceptor {
         return token;
     }
 
-    /** What was refused for its token was not done, and is asked once more. */
+    /**
+ * A call rejected for its token was not applied, so it is retried once.
+ */
     <T> T call(Channel channel, Function<Channel, T> call) {
         var signed = ClientInterceptors.intercept(channel, this);
         try {
@@ -64,7 +68,7 @@ public final class Login implements ClientInterceptor {
     @Override
     public <Q, A> ClientCall<Q, A> interceptCall(
             MethodDescriptor<Q, A> method, CallOptions options, Channel next) {
-        // A watch is refused by an answer, not by a failure, so it begins with a fresh one.
+        // A watch is rejected in a response, not by a status, so it starts with a fresh token.
         var shown = WatchGrpc.SERVICE_NAME.equals(method.getServiceName()) ? renew(next) : token;
         var headers = new Metadata();
         if (!shown.isEmpty()) {

@@ -10,7 +10,9 @@ import io.grpc.MethodDescriptor;
 import io.grpc.protobuf.ProtoUtils;
 import io.grpc.stub.ClientCalls;
 
-/** A call without arguments that jetcd's library does not know: its answer is read by numbers. */
+/**
+ * An argument-less RPC that jetcd's stubs lack; its response is read by field number.
+ */
 public record NewerCall(String service, String name) {
 
     public UnknownFieldSet ask(Channel channel) {
@@ -25,7 +27,9 @@ public record NewerCall(String service, String name) {
                 .getUnknownFields();
     }
 
-    /** The first field of every answer. */
+    /**
+ * Returns the header, the first field of every response.
+ */
     public static ResponseHeader header(UnknownFieldSet answer) {
         var given = answer.getField(1).getLengthDelimitedList();
         try {
@@ -33,11 +37,13 @@ public record NewerCall(String service, String name) {
                     ? ResponseHeader.getDefaultInstance()
                     : ResponseHeader.parseFrom(given.getLast());
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("the header of the cluster's answer is damaged", e);
+            throw new IllegalStateException("the cluster's response has a malformed header", e);
         }
     }
 
-    /** A number or a truth; zeros are not sent. */
+    /**
+ * Returns an integer or boolean field; zeros are not sent.
+ */
     public static long number(UnknownFieldSet message, int field) {
         var given = message.getField(field).getVarintList();
         return given.isEmpty() ? 0 : given.getLast();

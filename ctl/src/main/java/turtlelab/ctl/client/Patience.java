@@ -3,24 +3,24 @@ package turtlelab.ctl.client;
 import java.time.Duration;
 
 /**
- * How long a client of the v3 API waits, and for what.
- *
- * @param dial of connecting to one endpoint
- * @param call of each call, over all endpoints
- * @param keepalive after so long without a word a call that lasts asks whether its connection
- *     lives, not at all when it is zero; gRPC takes less than ten seconds for ten, here as in
- *     etcdctl
- * @param answer to that question: without it in this time the connection is given up for dead; zero
- *     leaves it to gRPC, which waits for 20 seconds
+ * The timeouts of a v3 client.
+ * @param dial for connecting to one endpoint
+ * @param call for each call, across all endpoints
+ * @param keepalive the idle time before a ping during a call; zero disables pings, and gRPC raises it to at least ten seconds, as in etcdctl
+ * @param answer how long to wait for the ping's acknowledgement before closing the connection; zero means gRPC's 20 seconds
  */
 public record Patience(Duration dial, Duration call, Duration keepalive, Duration answer) {
 
-    /** etcdctl's, for calls that may take so long. */
+    /**
+ * Uses etcdctl's keepalive defaults.
+ */
     public static Patience of(Duration dial, Duration call) {
         return new Patience(dial, call, Duration.ofSeconds(2), Duration.ofSeconds(6));
     }
 
-    /** The same for calls that may take so long. */
+    /**
+ * Returns a copy with another call timeout.
+ */
     public Patience withCall(Duration limit) {
         return new Patience(dial, limit, keepalive, answer);
     }

@@ -9,7 +9,9 @@ import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 
-/** A process that is paused takes connections, since its machine does, and says nothing on them. */
+/**
+ * A detector for paused servers, whose kernel accepts connections that are never served.
+ */
 final class Silence {
 
     private static final Set<ConnectivityState> UNDECIDED =
@@ -17,7 +19,9 @@ final class Silence {
 
     private Silence() {}
 
-    /** Whether nobody has greeted or refused this client by then; no, for who is interrupted. */
+    /**
+ * Whether the channel is still connecting at the deadline; false if interrupted.
+ */
     static boolean lastsUntil(Deadline limit, ManagedChannel channel) {
         try {
             var state = channel.getState(true);
@@ -30,7 +34,7 @@ final class Silence {
                 state = channel.getState(true);
             }
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); // which the call that follows finds out
+            Thread.currentThread().interrupt(); // the next call reports it
         }
         return false;
     }

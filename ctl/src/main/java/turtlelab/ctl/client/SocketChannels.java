@@ -10,10 +10,14 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.net.UnixDomainSocketAddress;
 import turtlelab.join.base.SocketUrl;
 
-/** gRPC over Unix sockets, which its library has by itself only with native code. */
+/**
+ * A factory of gRPC channels over Unix sockets that needs no native code.
+ */
 final class SocketChannels {
 
-    /** For all of them, as long as the program runs. */
+    /**
+ * Shared by all channels for the life of the process.
+ */
     private static final EventLoopGroup LOOP =
             new MultiThreadIoEventLoopGroup(
                     1, new DefaultThreadFactory("unix-socket", true), NioIoHandler.newFactory());

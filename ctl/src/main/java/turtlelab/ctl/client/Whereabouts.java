@@ -4,11 +4,9 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /**
- * Where members answer, and who knows better when none of them does: a list of records outlives the
- * members that it once named.
- *
- * @param known endpoints, in the order in which they are asked
- * @param anew tells them once more; those known, while it cannot say
+ * A list of endpoints that can be resolved again when none responds, since DNS records change with the membership.
+ * @param known the endpoints, in the order in which they are tried
+ * @param anew resolves them again; returns the known ones on failure
  */
 public record Whereabouts(List<String> known, Supplier<List<String>> anew) {
 
@@ -16,12 +14,16 @@ public record Whereabouts(List<String> known, Supplier<List<String>> anew) {
         known = List.copyOf(known);
     }
 
-    /** Endpoints that somebody typed: nobody knows better. */
+    /**
+ * Returns a resolver for explicitly given endpoints.
+ */
     public static Whereabouts fixed(List<String> endpoints) {
         return new Whereabouts(endpoints, () -> endpoints);
     }
 
-    /** The endpoints as they are told now. */
+    /**
+ * Resolves the endpoints again.
+ */
     public Whereabouts again() {
         return new Whereabouts(anew.get(), anew);
     }

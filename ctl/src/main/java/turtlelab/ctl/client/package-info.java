@@ -1,4 +1,6 @@
-/** Speaks to a cluster's v3 API behind several endpoints. */
+/**
+ * A v3 gRPC client with failover between endpoints.
+ */
 @NullMarked
 package turtlelab.ctl.client;
 

@@ -22,15 +22,18 @@ import java.util.List;
 import turtlelab.ctl.flag.CtlFailure;
 
 /**
- * Writes answers in the form that {@code --write-out} names. A form may not know every answer: then
- * the command fails, though it was done.
+ * A printer of responses in the {@code --write-out} format. If the format does not support a response, the command fails even though it took effect.
  */
 public interface Display {
 
-    /** Exit code for an unknown form, and for an answer that the form cannot write. */
+    /**
+ * The exit code for an unknown format or an unsupported response.
+ */
     int BAD_FEATURE = 4;
 
-    /** The form's name. */
+    /**
+ * The format's name.
+ */
     String name();
 
     default void put(PutResponse response) {
@@ -119,7 +122,9 @@ public interface Display {
         throw unsupported();
     }
 
-    /** An answer about users or roles, and what it is for people. */
+    /**
+ * Writes a user or role response; {@code lines} is its human-readable form.
+ */
     default void accounts(Message response, List<String> lines) {
         throw unsupported();
     }

@@ -2,7 +2,9 @@ package turtlelab.ctl.display;
 
 import io.etcd.jetcd.api.HashKVResponse;
 
-/** What an endpoint tells about its keys. */
+/**
+ * An endpoint's KV hash.
+ */
 public record EndpointHash(String endpoint, HashKVResponse response) {
 
     String hash() {

@@ -4,7 +4,9 @@ import io.etcd.jetcd.api.StatusResponse;
 import java.util.List;
 import turtlelab.ctl.print.ByteSize;
 
-/** What an endpoint says of itself. */
+/**
+ * An endpoint's status response.
+ */
 public record EndpointStatus(String endpoint, StatusResponse status) {
 
     public boolean isLeader() {

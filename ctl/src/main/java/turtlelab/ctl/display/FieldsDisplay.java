@@ -26,7 +26,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import turtlelab.ctl.print.GoText;
 
-/** A line for each field, {@code "Name" : value}. */
+/**
+ * The {@code fields} format: one {@code "Name" : value} line per field.
+ */
 public final class FieldsDisplay implements Display {
 
     private final PrintStream out;

@@ -11,8 +11,7 @@ import java.util.stream.Collectors;
 import turtlelab.ctl.print.GoText;
 
 /**
- * Messages as Go's own JSON writer shows them: plain numbers, base64, zeros left out, and a choice
- * wrapped in the names of Go's structures.
+ * A writer of protobuf messages in the style of Go's encoding/json: plain numbers, base64, zeros omitted, and oneofs wrapped in Go's struct names.
  */
 final class GoJson {
 

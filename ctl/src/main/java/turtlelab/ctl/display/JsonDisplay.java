@@ -12,7 +12,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import turtlelab.ctl.print.GoText;
 
-/** One line of JSON, as Go writes its structures. */
+/**
+ * The {@code json} format: one line, as Go marshals its structs.
+ */
 public final class JsonDisplay extends MessageDisplay {
 
     private final PrintStream out;
@@ -31,7 +33,9 @@ public final class JsonDisplay extends MessageDisplay {
         out.println(GoJson.of(message));
     }
 
-    /** Go's client has a structure of its own; what ended without an answer has no header. */
+    /**
+ * Go's client has its own struct; a watch that ended without a response has no header.
+ */
     @Override
     public void watch(WatchResponse response) {
         var events =

@@ -19,7 +19,9 @@ final class MemberCells {
                 String.valueOf(member.getIsLearner()));
     }
 
-    /** The kind of an alarm; the library does not know the last one. */
+    /**
+ * Returns the alarm type; jetcd's enum lacks {@code CORRUPT}.
+ */
     static String alarm(AlarmMember member) {
         return switch (member.getAlarmValue()) {
             case 0 -> "NONE";

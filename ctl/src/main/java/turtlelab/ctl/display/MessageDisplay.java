@@ -15,10 +15,14 @@ import io.etcd.jetcd.api.RangeResponse;
 import io.etcd.jetcd.api.TxnResponse;
 import java.util.List;
 
-/** A form for programs: it writes most answers whole, and all of those in the same way. */
+/**
+ * A base for machine-readable formats, which write most responses whole and uniformly.
+ */
 abstract class MessageDisplay implements Display {
 
-    /** Writes one answer as it came. */
+    /**
+ * Writes one response unchanged.
+ */
     abstract void write(Message message);
 
     @Override

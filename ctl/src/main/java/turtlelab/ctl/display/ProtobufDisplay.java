@@ -11,8 +11,7 @@ import java.io.PrintStream;
 import java.util.List;
 
 /**
- * The bytes of each answer, with nothing between or behind them. Of a lease that it grants, keeps
- * alive, asks about or lists, etcdctl writes the header alone, and so does this.
+ * The {@code protobuf} format: each response's bytes, without delimiters. Like etcdctl, it writes only the header for lease grant, keep-alive, timetolive and list.
  */
 public final class ProtobufDisplay extends MessageDisplay {
 
@@ -32,7 +31,9 @@ public final class ProtobufDisplay extends MessageDisplay {
         out.writeBytes(message.toByteArray());
     }
 
-    /** Go's client keeps some fields to itself, and always has a header. */
+    /**
+ * Go's client omits some fields, and always has a header.
+ */
     @Override
     public void watch(WatchResponse response) {
         var told = response.toBuilder().clearWatchId().clearCancelReason();

@@ -25,7 +25,9 @@ import java.io.PrintStream;
 import java.util.List;
 import turtlelab.join.base.Streams;
 
-/** For people and shells: the bare values, a line each. */
+/**
+ * The {@code simple} format: bare values, one per line.
+ */
 public final class SimpleDisplay implements Display {
 
     private final PrintStream out;

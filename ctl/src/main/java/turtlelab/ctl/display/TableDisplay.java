@@ -5,7 +5,9 @@ import java.io.PrintStream;
 import java.util.List;
 import turtlelab.ctl.print.AsciiTable;
 
-/** A table; only for what has rows. */
+/**
+ * The {@code table} format, for responses that have rows.
+ */
 public final class TableDisplay implements Display {
 
     private final PrintStream out;

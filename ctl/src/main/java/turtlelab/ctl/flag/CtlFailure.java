@@ -1,6 +1,8 @@
 package turtlelab.ctl.flag;
 
-/** Ends a command: what stderr says, as it stands, and the exit code. */
+/**
+ * Thrown to end a command with an exit code and verbatim text for stderr.
+ */
 public final class CtlFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
@@ -8,10 +10,9 @@ public final class CtlFailure extends RuntimeException {
     private final int exitCode;
 
     /**
-     * A failure.
-     *
-     * @param text for stderr; may have several lines, and none when all is said
-     */
+ * Creates the exception.
+ * @param text for stderr; may have several lines, or be empty if already printed
+ */
     public CtlFailure(int exitCode, String text) {
         super(text);
         this.exitCode = exitCode;

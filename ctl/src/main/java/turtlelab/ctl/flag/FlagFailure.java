@@ -1,6 +1,8 @@
 package turtlelab.ctl.flag;
 
-/** Words that no flag fits; the message is Go's. */
+/**
+ * Thrown for an invalid flag or value, with Go's message.
+ */
 public final class FlagFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;

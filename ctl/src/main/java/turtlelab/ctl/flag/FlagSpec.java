@@ -8,7 +8,9 @@ package turtlelab.ctl.flag;
  */
 public record FlagSpec(String name, char letter, Kind kind, String meaning) {
 
-    /** Says that a flag has no short form. */
+    /**
+ * Marks a flag without a short form.
+ */
     public static final char NO_LETTER = '\0';
 
     /** What a flag's value is. */
@@ -25,7 +27,9 @@ public record FlagSpec(String name, char letter, Kind kind, String meaning) {
         DURATION,
     }
 
-    /** A flag that is there or not. */
+    /**
+ * A boolean flag.
+ */
     public static FlagSpec onOff(String name, String meaning) {
         return new FlagSpec(name, NO_LETTER, Kind.SWITCH, meaning);
     }
@@ -35,7 +39,9 @@ public record FlagSpec(String name, char letter, Kind kind, String meaning) {
         return new FlagSpec(name, NO_LETTER, Kind.TEXT, meaning);
     }
 
-    /** A flag with several texts, separated by commas or each behind a flag of its own. */
+    /**
+ * A list flag, comma-separated or repeated.
+ */
     public static FlagSpec texts(String name, String meaning) {
         return new FlagSpec(name, NO_LETTER, Kind.TEXTS, meaning);
     }
@@ -55,7 +61,9 @@ public record FlagSpec(String name, char letter, Kind kind, String meaning) {
         return new FlagSpec(name, letter, kind, meaning);
     }
 
-    /** Whether the next word belongs to it. */
+    /**
+ * Whether it consumes the next argument.
+ */
     public boolean takesAValue() {
         return kind != Kind.SWITCH;
     }

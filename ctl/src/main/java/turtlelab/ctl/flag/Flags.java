@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** What a command line gave: values of flags, already checked, and the words that are no flags. */
+/**
+ * A parsed command line: validated flag values and positional arguments.
+ */
 public final class Flags {
 
     private final Map<String, String> values = new HashMap<>();
@@ -25,12 +27,16 @@ public final class Flags {
         words.add(word);
     }
 
-    /** The words that are neither flags nor their values. */
+    /**
+ * The positional arguments.
+ */
     public List<String> words() {
         return List.copyOf(words);
     }
 
-    /** The same flags with these words in place of all. */
+    /**
+ * Returns a copy with other positional arguments.
+ */
     public Flags withWords(List<String> others) {
         var flags = new Flags();
         flags.values.putAll(values);
@@ -38,7 +44,9 @@ public final class Flags {
         return flags;
     }
 
-    /** Takes a value from elsewhere, the environment, unless the flag was given. */
+    /**
+ * Sets a default, such as one from the environment, unless the flag was given.
+ */
     public void putIfAbsent(String name, String value) {
         values.putIfAbsent(name, value);
     }
@@ -60,7 +68,9 @@ public final class Flags {
         return isOn(name, false);
     }
 
-    /** Whether a switch is on that may be on by itself. */
+    /**
+ * Whether a switch is on, with a default.
+ */
     public boolean isOn(String name, boolean otherwise) {
         var value = values.get(name);
         return value == null ? otherwise : GoFlags.truth(value).orElse(otherwise);

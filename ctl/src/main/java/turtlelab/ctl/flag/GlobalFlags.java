@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 import turtlelab.join.tls.TlsFiles;
 
-/** What the flags that every command takes have in common, whichever API it speaks. */
+/**
+ * Helpers for the global flags of both APIs.
+ */
 public final class GlobalFlags {
 
     public static final String ENDPOINTS = "endpoints";
@@ -16,19 +18,23 @@ public final class GlobalFlags {
 
     private GlobalFlags() {}
 
-    /** The variable of the environment that stands for a flag. */
+    /**
+ * Returns the environment variable for a flag.
+ */
     public static String variable(String flag) {
         return PREFIX + flag.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
-    /** Puts this limit in place of one that was not named. */
+    /**
+ * Uses this timeout unless the flag was given.
+ */
     public static void fallBack(Flags flags, Optional<Duration> limit, String flag) {
         limit.ifPresent(it -> flags.putIfAbsent(flag, it.toSeconds() + "s"));
     }
 
     /**
-     * Puts these files in place of those that were not named by the flags that an API has for them.
-     */
+ * Uses these TLS files unless the named flags were given.
+ */
     public static void fallBack(
             Flags flags, TlsFiles files, String certificate, String key, String authorities) {
         if (files.equals(TlsFiles.NONE)) {

@@ -5,8 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Reads flags as the v2 etcdctl does: one dash or two, short forms are names of their own. Flags
- * may stand anywhere; {@code --} ends them.
+ * A flag parser like the v2 etcdctl's: one dash or two, and short forms are ordinary names. Flags may appear anywhere; {@code --} ends them.
  */
 public final class GoFlags {
 
@@ -17,21 +16,18 @@ public final class GoFlags {
     }
 
     /**
-     * Reads the words.
-     *
-     * @throws FlagFailure where one does not fit
-     */
+ * Parses the arguments.
+ * @throws FlagFailure if one is invalid
+ */
     public Flags parse(List<String> words) {
         return parse(words, Integer.MAX_VALUE);
     }
 
     /**
-     * Reads the words.
-     *
-     * @param ownWords behind so many words that are no flags, the next one and all after it are
-     *     none either: they are a command of its own
-     * @throws FlagFailure where one does not fit
-     */
+ * Parses the arguments.
+ * @param ownWords after this many positional arguments, the next one starts a child command, whose flags are not parsed
+ * @throws FlagFailure if one is invalid
+ */
     public Flags parse(List<String> words, int ownWords) {
         var flags = new Flags();
         for (int i = 0; i < words.size(); i++) {
@@ -89,7 +85,9 @@ public final class GoFlags {
         flags.put(flag, value);
     }
 
-    /** Go's yes and no; nothing for any other word. */
+    /**
+ * Parses a Go boolean; empty if invalid.
+ */
     static Optional<Boolean> truth(String word) {
         return switch (word) {
             case "1", "t", "T", "true", "True", "TRUE" -> Optional.of(true);

@@ -8,10 +8,9 @@ public final class HexId {
     private HexId() {}
 
     /**
-     * Reads an unsigned ID.
-     *
-     * @throws FlagFailure with Go's words
-     */
+ * Parses an unsigned ID.
+ * @throws FlagFailure with Go's message
+ */
     public static long unsigned(String text) {
         try {
             if (text.startsWith("+")) throw new NumberFormatException(text);
@@ -22,10 +21,9 @@ public final class HexId {
     }
 
     /**
-     * Reads a signed ID.
-     *
-     * @throws FlagFailure with Go's words
-     */
+ * Parses a signed ID.
+ * @throws FlagFailure with Go's message
+ */
     public static long signed(String text) {
         try {
             return Long.parseLong(text, RADIX);
@@ -35,10 +33,9 @@ public final class HexId {
     }
 
     /**
-     * Reads a signed number in decimal.
-     *
-     * @throws FlagFailure with Go's words
-     */
+ * Parses a signed decimal.
+ * @throws FlagFailure with Go's message
+ */
     public static long decimal(String text) {
         try {
             return Long.parseLong(text);

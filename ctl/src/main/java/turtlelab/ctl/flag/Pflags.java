@@ -4,8 +4,7 @@ import java.util.Iterator;
 import java.util.List;
 
 /**
- * Reads flags as the v3 etcdctl does: two dashes for names, one for letters, which may stand
- * together. Flags may stand anywhere; {@code --} ends them.
+ * A flag parser like the v3 etcdctl's pflag: two dashes for names, one for shorthands, which may be combined. Flags may appear anywhere; {@code --} ends them.
  */
 public final class Pflags {
 
@@ -16,10 +15,9 @@ public final class Pflags {
     }
 
     /**
-     * Reads the words.
-     *
-     * @throws FlagFailure where one does not fit
-     */
+ * Parses the arguments.
+ * @throws FlagFailure if one is invalid
+ */
     public Flags parse(List<String> words) {
         var flags = new Flags();
         for (var rest = words.iterator(); rest.hasNext(); ) {

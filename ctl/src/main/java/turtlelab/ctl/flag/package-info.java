@@ -1,4 +1,6 @@
-/** Go's ways with command lines: flags of both etcdctl's dialects, durations, {@code ETCDCTL_*}. */
+/**
+ * Go-compatible command-line parsing: v2 and v3 flags, durations, {@code ETCDCTL_*}.
+ */
 @NullMarked
 package turtlelab.ctl.flag;
 

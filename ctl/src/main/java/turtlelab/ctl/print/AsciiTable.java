@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** A table in a frame of signs: centred headings above cells that end at the right. */
+/**
+ * An ASCII table with centered headings and right-aligned cells.
+ */
 public final class AsciiTable {
 
     private final List<String> headings;

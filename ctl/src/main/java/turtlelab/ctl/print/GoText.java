@@ -4,7 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.util.PrimitiveIterator.OfInt;
 
-/** Texts in quotes, as Go writes them. */
+/**
+ * Go-compatible string quoting.
+ */
 public final class GoText {
 
     private static final char BELL = 7;
@@ -47,7 +49,9 @@ public final class GoText {
         return quoted(text.getBytes(UTF_8));
     }
 
-    /** Bytes in Go's own quotes; those that are no UTF-8 are escaped one by one. */
+    /**
+ * Quotes bytes as Go does; invalid UTF-8 is escaped byte by byte.
+ */
     public static String quoted(byte[] bytes) {
         var quoted = new StringBuilder("\"");
         for (int i = 0; i < bytes.length; ) {
@@ -82,7 +86,9 @@ public final class GoText {
         }
     }
 
-    /** How many bytes make the character here, 0 when they make none. */
+    /**
+ * Returns the length of the UTF-8 character here; 0 if invalid.
+ */
     private static int length(byte[] bytes, int at) {
         for (int length = 1; length <= LONGEST && at + length <= bytes.length; length++) {
             var text = new String(bytes, at, length, UTF_8);
@@ -93,10 +99,9 @@ public final class GoText {
     }
 
     /**
-     * What stands in Go's double quotes.
-     *
-     * @param inner the text between the quotes
-     */
+ * Unescapes a Go string literal.
+ * @param inner the text between the quotes
+ */
     public static String unquoted(String inner) {
         var text = new StringBuilder();
         for (int i = 0; i < inner.length(); i++) {

@@ -1,4 +1,6 @@
-/** Go's ways of writing text, tables and sizes. */
+/**
+ * Go-compatible formatting of text, tables and sizes.
+ */
 @NullMarked
 package turtlelab.ctl.print;
 

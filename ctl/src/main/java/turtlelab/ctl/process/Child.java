@@ -6,18 +6,18 @@ import java.util.List;
 import java.util.Map;
 import turtlelab.join.base.Streams;
 
-/** A command run for the user, with nothing to read; its environment tells it what it is about. */
+/**
+ * A user's command, run with empty stdin and extra environment variables.
+ */
 public record Child(List<String> command, Map<String, String> environment) {
 
     private static final int SIGNALLED = 128;
     private static final int KILL = 9;
 
     /**
-     * Runs it to its end; an interruption is passed over, since the child has heard the same
-     * signal.
-     *
-     * @return what went wrong, in Go's words; empty when nothing did
-     */
+ * Runs it to completion. An interrupt is ignored, since the child got the same signal.
+ * @return Go's error message; empty on success
+ */
     public String run(Streams streams) {
         try {
             var failure = failure(exitStatus(streams));
@@ -29,10 +29,9 @@ public record Child(List<String> command, Map<String, String> environment) {
     }
 
     /**
-     * Runs it to its end, even where the thread is interrupted.
-     *
-     * @throws IOException when it cannot be started, with Go's words for that
-     */
+ * Runs it to completion, even if interrupted.
+ * @throws IOException with Go's message, if it cannot be started
+ */
     public int exitStatus(Streams streams) throws IOException {
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(environment);
@@ -54,7 +53,9 @@ public record Child(List<String> command, Map<String, String> environment) {
         }
     }
 
-    /** Java tells of a signal as a shell does, so a status of 137 is taken for one too. */
+    /**
+ * Java reports signals as a shell does, so status 137 is taken for SIGKILL.
+ */
     private static String failure(int status) {
         if (status == SIGNALLED + KILL) {
             return "signal: killed";
@@ -65,7 +66,7 @@ public record Child(List<String> command, Map<String, String> environment) {
     private static void copyErrors(Process process, Streams streams) {
         try {
             process.getErrorStream().transferTo(streams.err());
-        } catch (IOException _) { // the child is gone, or nobody listens to us
+        } catch (IOException _) { // the child has exited, or our stderr is closed
             process.destroy();
         }
     }
@@ -78,7 +79,7 @@ public record Child(List<String> command, Map<String, String> environment) {
                     int status = process.waitFor();
                     errors.join();
                     return status;
-                } catch (InterruptedException _) { // heard by the child too, which decides
+                } catch (InterruptedException _) { // the child got the signal too, and decides whether to exit
                     isInterrupted = true;
                 }
             }

@@ -1,8 +1,7 @@
 package turtlelab.ctl.process;
 
 /**
- * While it is open, Ctrl-C ends the program at once and as a success: for commands that run until
- * somebody has seen enough. So does SIGTERM, which Java cannot tell apart.
+ * A scope in which Ctrl-C exits at once with status 0, for commands that run until interrupted. So does SIGTERM, which Java cannot tell apart.
  */
 public final class CtrlCEndsWell implements AutoCloseable {
 
@@ -13,12 +12,14 @@ public final class CtrlCEndsWell implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** From now on Ctrl-C means what it always does. */
+    /**
+ * Restores the default handling of Ctrl-C.
+ */
     @Override
     public void close() {
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException _) { // the program is ending, which is why we are here
+        } catch (IllegalStateException _) { // the JVM is already shutting down
             return;
         }
     }

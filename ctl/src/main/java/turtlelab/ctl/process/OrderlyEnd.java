@@ -8,8 +8,7 @@ import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.flag.CtlFailure;
 
 /**
- * Lets Ctrl-C and SIGTERM end a command in order: it is interrupted, gives back what it holds, and
- * its own exit code is the program's, not the signal's.
+ * A shutdown hook that interrupts a command on Ctrl-C or SIGTERM, lets it release what it holds, and exits with the command's code instead of the signal's.
  */
 public final class OrderlyEnd {
 
@@ -22,15 +21,19 @@ public final class OrderlyEnd {
 
     private OrderlyEnd() {}
 
-    /** What may be interrupted. */
+    /**
+ * An interruptible command.
+ */
     public interface Body {
         void run() throws CallFailed, InterruptedException;
     }
 
-    /** Runs a command that ends in order when it is interrupted. */
+    /**
+ * Runs a command that stops gracefully when interrupted.
+ */
     public static void of(PrintStream err, Body body) throws CallFailed, InterruptedException {
         var end = new OrderlyEnd();
-        var hook = Thread.ofPlatform().name("orderly-end").unstarted(end::interrupt);
+        var hook = Thread.ofPlatform().name("graceful-exit").unstarted(end::interrupt);
         Runtime.getRuntime().addShutdownHook(hook);
         try {
             body.run();

@@ -1,4 +1,6 @@
-/** How this program ends in order, and the programs that it runs for somebody. */
+/**
+ * Signal handling and child processes.
+ */
 @NullMarked
 package turtlelab.ctl.process;
 

@@ -4,22 +4,24 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Asked right before {@code member add}. etcdctl itself asks nobody; {@code labctl ctl} asks
- * whether the cluster survives a newcomer that never starts.
+ * A check that runs right before {@code member add}. etcdctl has none; {@code labctl ctl} checks that the cluster keeps its quorum if the new member never starts.
  */
 public interface AddGuard {
-    /** The flag that does without: it is no flag of etcdctl's. */
+    /**
+ * The flag that skips the check; etcdctl does not have it.
+ */
     String FORCE = "--force";
 
-    /** Says yes to everything, as etcdctl does. */
+    /**
+ * Allows everything, as etcdctl does.
+ */
     AddGuard NONE = (_, _) -> new Answer(Optional.empty(), Optional.empty());
 
     /**
-     * What it says.
-     *
-     * @param refusal why nothing may be added; empty when something may
-     * @param warning what to know beforehand
-     */
+ * The result of the check.
+ * @param refusal why the member must not be added; empty if it may
+ * @param warning a warning to print first
+ */
     record Answer(Optional<String> refusal, Optional<String> warning) {}
 
     /**

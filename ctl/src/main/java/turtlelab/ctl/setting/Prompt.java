@@ -7,14 +7,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import turtlelab.join.base.Streams;
 
-/** Asks the user for what must not stand on the command line. */
+/**
+ * A prompt for secrets that must not appear on the command line.
+ */
 public record Prompt(Streams streams) {
 
-    /** One line, typed unseen where there is a terminal; empty when there is none to read. */
+    /**
+ * Reads one line, without echo on a terminal; empty at the end of input.
+ */
     @SuppressWarnings({
         "ReferenceEquality",
         "SystemConsoleNull"
-    }) // a program's own streams are tests'
+    }) // tests pass their own streams
     public String secret(String prompt) {
         var console = System.console();
         if (streams.in() == System.in && console != null && console.isTerminal()) {

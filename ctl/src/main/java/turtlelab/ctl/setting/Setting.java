@@ -9,14 +9,13 @@ import turtlelab.join.base.Streams;
 import turtlelab.join.tls.TlsFiles;
 
 /**
- * What a command runs in.
- *
+ * The context in which a command runs.
  * @param environment where {@code ETCDCTL_*} settings are looked up
- * @param guard asked before a member is added
- * @param snapshots who knows files with snapshots
- * @param certificates count where flags and variables name none
- * @param patience how long a command may take where they name no limit; empty for the usual
- * @param route the URL to dial for one that a member advertises; they differ behind NAT
+ * @param guard consulted before a member is added
+ * @param snapshots the tool for snapshot files
+ * @param certificates used if flags and variables name none
+ * @param patience the command timeout if they set none; empty for the default
+ * @param route maps an advertised URL to the one to dial; they differ behind NAT
  */
 public record Setting(
         Streams streams,
@@ -28,7 +27,9 @@ public record Setting(
         Optional<Duration> patience,
         UnaryOperator<String> route) {
 
-    /** With the usual limits. */
+    /**
+ * Uses the default timeouts.
+ */
     public Setting(
             Streams streams,
             Map<String, String> environment,
@@ -47,7 +48,9 @@ public record Setting(
                 UnaryOperator.identity());
     }
 
-    /** As etcdctl runs beside a cluster: nobody is asked, and no node's program is at hand. */
+    /**
+ * A plain etcdctl context, with no guard and no snapshot tool.
+ */
     public Setting(Streams streams, Map<String, String> environment, Clock time) {
         this(streams, environment, time, AddGuard.NONE, Snapshots.NONE, TlsFiles.NONE);
     }
@@ -68,7 +71,9 @@ public record Setting(
         return new Setting(streams, environment, time, guard, snapshots, others, patience, route);
     }
 
-    /** The same for a cluster that takes so long. */
+    /**
+ * Returns a copy with another default timeout.
+ */
     public Setting waiting(Duration longest) {
         return new Setting(
                 streams,

@@ -3,17 +3,22 @@ package turtlelab.ctl.setting;
 import java.util.List;
 
 /**
- * Runs {@code turtled snapshot}: what a file holds and how a data directory looks only the node
- * knows.
+ * A runner of {@code turtled snapshot}, since only the node knows the formats of snapshots and data directories.
  */
 public interface Snapshots {
-    /** Where no node's program can be found. */
+    /**
+ * Used when turtled cannot be found.
+ */
     Snapshots NONE =
-            _ -> new Told(false, "", "Error: snapshots are read by turtled: there is none");
+            _ -> new Told(false, "", "Error: snapshots are read by turtled, which was not found");
 
-    /** How it ended, and what it wrote to stdout and to stderr. */
+    /**
+ * The outcome and the output of a run.
+ */
     record Told(boolean succeeded, String out, String err) {}
 
-    /** Runs it with these words behind {@code snapshot}, to its end. */
+    /**
+ * Runs it to completion with these arguments after {@code snapshot}.
+ */
     Told run(List<String> words);
 }

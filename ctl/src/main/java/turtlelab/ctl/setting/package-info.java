@@ -1,4 +1,6 @@
-/** What a command of etcdctl's runs in, whichever API it speaks. */
+/**
+ * The context of an etcdctl command, for both APIs.
+ */
 @NullMarked
 package turtlelab.ctl.setting;
 

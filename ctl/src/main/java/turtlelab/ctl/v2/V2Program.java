@@ -10,7 +10,9 @@ import turtlelab.ctl.setting.Setting;
 import turtlelab.ctl.v2.call.Call;
 import turtlelab.ctl.v2.call.V2Flags;
 
-/** The v2 etcdctl: reads the command line, does the command. */
+/**
+ * The v2 etcdctl, which parses the command line and runs the command.
+ */
 public final class V2Program {
 
     private static final int USAGE = 1;
@@ -22,11 +24,10 @@ public final class V2Program {
     }
 
     /**
-     * What the command line gives to this command; its words are the arguments.
-     *
-     * @param words the whole command line, the verb among them
-     * @throws CtlFailure when a flag does not fit
-     */
+ * Parses this command's flags and arguments.
+ * @param words the whole command line, including the command
+ * @throws CtlFailure if a flag is invalid
+ */
     public Flags flags(V2Verb verb, List<String> words) {
         var known = new ArrayList<>(V2Flags.GLOBAL);
         known.addAll(verb.flags());
@@ -40,16 +41,17 @@ public final class V2Program {
         }
     }
 
-    /** How many words may have flags behind them: those of a command to run are its own. */
+    /**
+ * The number of positional arguments before a child command begins.
+ */
     private static int ownWords(V2Verb verb) {
         return verb == V2Verb.EXEC_WATCH ? 2 : Integer.MAX_VALUE;
     }
 
     /**
-     * Does the command.
-     *
-     * @throws CtlFailure when it ends otherwise than well
-     */
+ * Runs the command.
+ * @throws CtlFailure if it fails
+ */
     public void run(V2Verb verb, Flags flags) throws InterruptedException {
         verb.run(new Call(flags, setting));
     }

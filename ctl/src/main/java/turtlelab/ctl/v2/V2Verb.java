@@ -14,23 +14,25 @@ import turtlelab.ctl.v2.key.WatchCommand;
 import turtlelab.ctl.v2.member.ClusterHealth;
 import turtlelab.ctl.v2.member.MemberCommands;
 
-/** The v2 commands: how they are called, what they take, what they do. */
+/**
+ * The v2 commands, with their names, flags and actions.
+ */
 public enum V2Verb {
     BACKUP(
             "backup",
             "",
             call -> new BackupCommand(call).run(),
-            FlagSpec.text("data-dir", "of a turtled that does not run"),
-            FlagSpec.text("wal-dir", "where its log lives, when not in the data dir"),
-            FlagSpec.text("backup-dir", "where to copy it to; empty or not there"),
-            FlagSpec.text("backup-wal-dir", "where to copy the log to"),
-            FlagSpec.onOff("with-v3", "the keys of v3 too: here always")),
+            FlagSpec.text("data-dir", "data dir of a stopped turtled"),
+            FlagSpec.text("wal-dir", "WAL dir, if outside the data dir"),
+            FlagSpec.text("backup-dir", "destination; must be empty or absent"),
+            FlagSpec.text("backup-wal-dir", "destination of the WAL"),
+            FlagSpec.onOff("with-v3", "include v3 keys (always on)")),
     CLUSTER_HEALTH(
             "cluster-health",
             "",
             call -> new ClusterHealth(call).look(),
-            FlagSpec.onOff("forever", "look every 10 seconds until interrupted").or('f'),
-            FlagSpec.onOff("verbose", "say how many more members may fail")),
+            FlagSpec.onOff("forever", "check every 10 seconds until interrupted").or('f'),
+            FlagSpec.onOff("verbose", "print how many more members may fail")),
     GET("get", "KEY", call -> new KeyCommands(call).get(), Own.SORT, Own.QUORUM),
     SET(
             "set",
@@ -43,7 +45,7 @@ public enum V2Verb {
             "mk",
             "KEY [VALUE]",
             call -> new KeyCommands(call).mk(),
-            FlagSpec.onOff("in-order", "make a key of ascending number below"),
+            FlagSpec.onOff("in-order", "create an in-order key in this directory"),
             Own.TTL),
     UPDATE("update", "KEY [VALUE]", call -> new KeyCommands(call).update(), Own.TTL),
     MKDIR("mkdir", "DIR", call -> new KeyCommands(call).mkdir(), Own.TTL),
@@ -54,7 +56,7 @@ public enum V2Verb {
             "KEY",
             call -> new KeyCommands(call).rm(),
             FlagSpec.onOff("dir", "remove an empty directory too"),
-            FlagSpec.onOff("recursive", "remove all below too").or('r'),
+            FlagSpec.onOff("recursive", "remove all child keys too").or('r'),
             FlagSpec.text("with-value", "only when this is its value"),
             FlagSpec.number("with-index", "only when this is its modified index")),
     RMDIR("rmdir", "DIR", call -> new KeyCommands(call).rmdir()),
@@ -64,7 +66,7 @@ public enum V2Verb {
             call -> new KeyCommands(call).ls(),
             Own.SORT,
             Own.RECURSIVE,
-            new FlagSpec("p", FlagSpec.NO_LETTER, FlagSpec.Kind.SWITCH, "a / behind directories"),
+            new FlagSpec("p", FlagSpec.NO_LETTER, FlagSpec.Kind.SWITCH, "append / to directories"),
             Own.QUORUM),
     WATCH(
             "watch",
@@ -116,7 +118,9 @@ public enum V2Verb {
         void run(Call call) throws InterruptedException;
     }
 
-    /** One or two words. */
+    /**
+ * The command's name, of one or two words.
+ */
     public String words() {
         return words;
     }
@@ -130,7 +134,9 @@ public enum V2Verb {
         return flags;
     }
 
-    /** How many words it is called by. */
+    /**
+ * The number of words in its name.
+ */
     int size() {
         return words.indexOf(' ') < 0 ? 1 : 2;
     }
@@ -139,7 +145,9 @@ public enum V2Verb {
         action.run(call);
     }
 
-    /** The command that these words begin with. */
+    /**
+ * Finds the command that these arguments begin with.
+ */
     public static Optional<V2Verb> of(List<String> words) {
         var called = String.join(" ", words) + " ";
         for (var verb : values()) {
@@ -148,7 +156,9 @@ public enum V2Verb {
         return Optional.empty();
     }
 
-    /** The commands below a word that is none by itself, such as {@code member}. */
+    /**
+ * Returns the subcommands of a group, such as {@code member}.
+ */
     public static List<V2Verb> group(String word) {
         return List.of(values()).stream().filter(it -> it.words.startsWith(word + " ")).toList();
     }
@@ -158,19 +168,19 @@ public enum V2Verb {
         static final FlagSpec TTL = FlagSpec.number("ttl", "seconds to live");
         static final FlagSpec SORT = FlagSpec.onOff("sort", "sort by key");
         static final FlagSpec QUORUM =
-                FlagSpec.onOff("quorum", "read what a majority agrees on").or('q');
-        static final FlagSpec RECURSIVE = FlagSpec.onOff("recursive", "all below too").or('r');
+                FlagSpec.onOff("quorum", "require a quorum read").or('q');
+        static final FlagSpec RECURSIVE = FlagSpec.onOff("recursive", "include all child keys").or('r');
         static final FlagSpec AFTER_INDEX =
                 FlagSpec.number("after-index", "begin with the first change after this index");
         static final FlagSpec ROLES = FlagSpec.texts("roles", "roles, separated by commas");
 
         static FlagSpec[] rights() {
             return new FlagSpec[] {
-                FlagSpec.text("path", "a key, or all that begin so: /dir/*"),
-                FlagSpec.onOff("read", "to read only"),
-                FlagSpec.onOff("write", "to write only"),
-                FlagSpec.onOff("readwrite", "to read and to write"),
-                FlagSpec.onOff("rw", "the same"),
+                FlagSpec.text("path", "a key, or a prefix: /dir/*"),
+                FlagSpec.onOff("read", "read-only access"),
+                FlagSpec.onOff("write", "write-only access"),
+                FlagSpec.onOff("readwrite", "read and write access"),
+                FlagSpec.onOff("rw", "alias of --readwrite"),
             };
         }
     }

@@ -1,4 +1,6 @@
-/** The v2 etcdctl: its verbs and its command line. All over plain HTTP; loads no gRPC. */
+/**
+ * The v2 etcdctl's commands and command line. It uses plain HTTP and loads no gRPC.
+ */
 @NullMarked
 package turtlelab.ctl.v2;
 

@@ -128,7 +128,9 @@ final class Completion {
                 .collect(Collectors.joining(" "));
     }
 
-    /** The words that have commands below them. */
+    /**
+ * Returns the commands that have subcommands.
+ */
     private static Stream<String> groups() {
         return verbs().filter(it -> it.size() == 2)
                 .map(it -> it.words().split(" ", -1)[0])
@@ -146,7 +148,9 @@ final class Completion {
         return flags.stream().map(it -> "--" + it.name()).collect(Collectors.joining(" "));
     }
 
-    /** Flags whose value is the next word, which is no command. */
+    /**
+ * Returns the flags that consume the next argument.
+ */
     private static String valued() {
         return Stream.concat(V3Flags.GLOBAL.stream(), verbs().flatMap(it -> it.flags().stream()))
                 .filter(FlagSpec::takesAValue)

@@ -15,7 +15,9 @@ import turtlelab.ctl.flag.GlobalFlags;
 import turtlelab.ctl.wire.SrvRecords;
 import turtlelab.join.base.SocketUrl;
 
-/** The cluster that a command line names, and the limits that it sets. */
+/**
+ * A client factory with the endpoints and timeouts of a command line.
+ */
 record Connections(Whereabouts whereabouts, Patience patience, Access access) implements Clusters {
 
     private static final Patience USUAL = Patience.of(Duration.ofSeconds(2), Duration.ofSeconds(5));
@@ -23,10 +25,9 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
     private static final Duration FOR_EVER = Duration.ofDays(36_500);
 
     /**
-     * Reads the flags.
-     *
-     * @throws CtlFailure when an endpoint is none
-     */
+ * Reads the flags.
+ * @throws CtlFailure if an endpoint is invalid
+ */
     static Connections of(Flags flags) {
         var endpoints =
                 SrvRecords.endpoints(flags)
@@ -42,7 +43,9 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
         return new Connections(whereabouts, patience, Access.OPEN).checked();
     }
 
-    /** Blanks around an endpoint, nothing between two commas, and a path are passed over. */
+    /**
+ * Ignores surrounding spaces, empty items and paths.
+ */
     private static List<String> listed(String text) {
         if (text.isEmpty()) {
             throw new CtlFailure(BAD_CONNECTION, "Error: etcdclient: no available endpoints");
@@ -56,7 +59,9 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
         return endpoints.isEmpty() ? List.of(text) : endpoints;
     }
 
-    /** DNS may be as far away as the members are. */
+    /**
+ * Keeps the known endpoints if DNS is unreachable too.
+ */
     private static List<String> anew(Flags flags, List<String> known) {
         try {
             return of(flags).endpoints();
@@ -85,7 +90,9 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
         }
     }
 
-    /** The same limits for another cluster. */
+    /**
+ * Returns a factory with the same timeouts for another cluster.
+ */
     Connections to(String endpoint) {
         return new Connections(Whereabouts.fixed(List.of(endpoint)), patience, access).checked();
     }
@@ -96,7 +103,7 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
                     && !endpoint.matches("(https?://)?(\\[[^]]+]|[^:/\\s]+):\\d{1,5}/?")) {
                 throw new CtlFailure(
                         Failures.FAILED,
-                        "Error: context deadline exceeded\nendpoint \"%s\" is no host:port"
+                        "Error: context deadline exceeded\nendpoint \"%s\" is not host:port"
                                 .formatted(endpoint));
             }
         }
@@ -108,7 +115,9 @@ record Connections(Whereabouts whereabouts, Patience patience, Access access) im
         return new GrpcCluster(whereabouts, patience, access);
     }
 
-    /** One of the cluster's endpoints, or several. */
+    /**
+ * Creates a client for some of the endpoints.
+ */
     GrpcCluster limited(List<String> some) {
         return new GrpcCluster(Whereabouts.fixed(some), patience, access);
     }

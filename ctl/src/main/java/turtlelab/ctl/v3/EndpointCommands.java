@@ -28,13 +28,17 @@ import turtlelab.ctl.flag.HexId;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.InParallel;
 
-/** {@code endpoint health|status} and {@code move-leader}: what asks endpoints one by one. */
+/**
+ * {@code endpoint health|status} and {@code move-leader}, which call endpoints individually.
+ */
 final class EndpointCommands {
 
     private static final RangeRequest PROBE =
             RangeRequest.newBuilder().setKey(ByteString.copyFromUtf8("health")).build();
 
-    /** Needs the member and nobody else. */
+    /**
+ * A serializable read, which needs no quorum.
+ */
     private static final RangeRequest REHEARSAL = PROBE.toBuilder().setSerializable(true).build();
 
     private final Function<List<String>, GrpcCluster> opener;
@@ -44,11 +48,10 @@ final class EndpointCommands {
     private final UnaryOperator<String> route;
 
     /**
-     * The commands.
-     *
-     * @param opener makes a cluster of endpoints, with the limits of the command line
-     * @param route the URL to dial for one that a member advertises
-     */
+ * Creates the commands.
+ * @param opener creates a client with the command line's timeouts
+ * @param route maps an advertised URL to the one to dial
+ */
     EndpointCommands(
             Function<List<String>, GrpcCluster> opener,
             GrpcCluster cluster,
@@ -70,7 +73,9 @@ final class EndpointCommands {
         }
     }
 
-    /** What takes its time is the one request: this program has been warmed by another before. */
+    /**
+ * Times a single request, after another one has warmed up this JVM.
+ */
     private EndpointHealth health(String endpoint) {
         try (var one = opener.apply(List.of(endpoint))) {
             var first = health(endpoint, one, REHEARSAL);

@@ -14,30 +14,42 @@ import turtlelab.ctl.client.Whereabouts;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.join.tls.TlsTrouble;
 
-/** Failed calls in etcdctl's words, with a second line of ours that names the likely cause. */
+/**
+ * A formatter of failed calls: etcdctl's message, plus a line that names the likely cause.
+ */
 public final class Failures {
 
-    /** Exit code when the cluster could not or would not. */
+    /**
+ * The exit code for a failed or rejected call.
+ */
     public static final int FAILED = 1;
 
-    /** Exit code for wrong words. */
+    /**
+ * The exit code for invalid arguments.
+ */
     static final int BAD_ARGUMENTS = 128;
 
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private Failures() {}
 
-    /** Ends the command because of this. */
+    /**
+ * Returns the exception for a failed call.
+ */
     public static CtlFailure of(CallFailed failure, GrpcCluster cluster) {
         return new CtlFailure(FAILED, "Error: " + text(failure) + cause(failure, cluster));
     }
 
-    /** Ends the command because of wrong words. */
+    /**
+ * Returns the exception for invalid arguments.
+ */
     public static CtlFailure badArguments(String text) {
         return new CtlFailure(BAD_ARGUMENTS, "Error: " + text);
     }
 
-    /** What etcdctl says of it. */
+    /**
+ * Returns etcdctl's message for the failure.
+ */
     public static String text(CallFailed failure) {
         var status = failure.status();
         var text = status.getDescription() == null ? "" : status.getDescription();
@@ -63,7 +75,7 @@ public final class Failures {
             return "";
         }
         if (endpoint.replaceFirst("/$", "").endsWith(":2380")) {
-            return "\n" + endpoint + ": 2380 is the members' own port; clients use 2379";
+            return "\n" + endpoint + ": 2380 is the peer port; clients use 2379";
         }
         var trouble = TlsTrouble.in(failure.status().getCause());
         if (trouble.isPresent()) {
@@ -94,7 +106,7 @@ public final class Failures {
             return "\n"
                     + e.endpoint()
                     + (e.isUnavailable() && e.wasSent()
-                            ? ": no connection holds: check the address, http or https, and its log"
+                            ? ": connection closed: check the address, http or https, and its log"
                             : ": no answer: is the node paused or cut off?");
         }
     }

@@ -3,9 +3,8 @@ package turtlelab.ctl.v3;
 import com.google.protobuf.ByteString;
 
 /**
- * Which keys a request is about.
- *
- * @param end first key behind them; empty for {@code from} alone, a zero byte for all behind it
+ * The key range of a request.
+ * @param end exclusive; empty for {@code from} alone, a zero byte for no upper bound
  */
 public record KeyRange(ByteString from, ByteString end) {
 
@@ -17,12 +16,16 @@ public record KeyRange(ByteString from, ByteString end) {
         return new KeyRange(key, ByteString.EMPTY);
     }
 
-    /** This key and all behind it. */
+    /**
+ * This key and all greater ones.
+ */
     public static KeyRange from(ByteString key) {
         return new KeyRange(key.isEmpty() ? ZERO : key, ZERO);
     }
 
-    /** All keys that begin so. */
+    /**
+ * All keys with this prefix.
+ */
     public static KeyRange prefix(ByteString prefix) {
         return prefix.isEmpty() ? from(prefix) : new KeyRange(prefix, endOf(prefix));
     }

@@ -15,7 +15,9 @@ import turtlelab.ctl.flag.FlagFailure;
 import turtlelab.ctl.flag.Flags;
 import turtlelab.ctl.flag.HexId;
 
-/** Makes requests of command lines; a wrong one ends the command. */
+/**
+ * A builder of KV requests from command lines; invalid arguments end the command.
+ */
 final class KvRequests {
 
     private static final int BAD_FEATURE = 4;
@@ -125,10 +127,9 @@ final class KvRequests {
     }
 
     /**
-     * A put.
-     *
-     * @param in where the value is when it is not among the words
-     */
+ * Builds a put.
+ * @param in supplies the value if it is not an argument
+ */
     static PutRequest put(Flags flags, InputStream in) {
         var words = flags.words();
         boolean keepsValue = flags.isOn("ignore-value");

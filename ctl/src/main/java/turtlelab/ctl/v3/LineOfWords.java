@@ -12,7 +12,9 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import turtlelab.ctl.print.GoText;
 
-/** Lines that a person or a script types into a command, and the words on them. */
+/**
+ * A reader and tokenizer for the lines of an interactive command.
+ */
 public final class LineOfWords {
 
     private static final Pattern WORD =
@@ -21,9 +23,8 @@ public final class LineOfWords {
     private LineOfWords() {}
 
     /**
-     * The next line without its end, read byte by byte: what follows is not ours. Empty when the
-     * input ends before the line does.
-     */
+ * Reads one line without buffering, so later input stays unread. Empty if the input ends before the line does.
+ */
     public static Optional<String> read(InputStream in) {
         var bytes = new ByteArrayOutputStream();
         try {
@@ -37,7 +38,9 @@ public final class LineOfWords {
         }
     }
 
-    /** The words of a line, as a shell would part them. */
+    /**
+ * Splits a line as a shell would.
+ */
     public static List<String> words(String line) {
         var words = new ArrayList<String>();
         for (var found = WORD.matcher(line); found.find(); ) {

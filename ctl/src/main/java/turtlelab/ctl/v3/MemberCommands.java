@@ -26,7 +26,9 @@ import turtlelab.join.base.Streams;
 /** {@code member list|add|remove|update|promote}. */
 final class MemberCommands {
 
-    /** As labctl's own verbs end when a guard refuses. */
+    /**
+ * The exit code of labctl when a guard refuses.
+ */
     private static final int REFUSED = 2;
 
     private static final String PEER_URLS = "peer-urls";

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.ctl.flag.CtlFailure;
 
-/** Peer URLs as etcdctl checks them before it asks anybody. */
+/**
+ * A parser that validates peer URLs on the client side, as etcdctl does.
+ */
 final class PeerUrls {
 
     private static final Pattern SCHEME = Pattern.compile("([a-zA-Z][\\w+.-]*)://.*");

@@ -61,7 +61,9 @@ final class TxnScript {
         return lines;
     }
 
-    /** A line without blanks around it. */
+    /**
+ * Reads a line and strips it.
+ */
     private String line() {
         return LineOfWords.read(streams.in())
                 .orElseThrow(() -> new CtlFailure(BAD_LINE, "Error: EOF"))
@@ -86,7 +88,9 @@ final class TxnScript {
         }
     }
 
-    /** What follows on stdin is the script's, no value. */
+    /**
+ * The rest of stdin belongs to the script, so it cannot supply the value.
+ */
     private static RequestOp put(Flags flags) {
         var nothing = InputStream.nullInputStream();
         return RequestOp.newBuilder().setRequestPut(KvRequests.put(flags, nothing)).build();

@@ -38,7 +38,9 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 import turtlelab.join.tls.TlsFiles;
 
-/** The v3 etcdctl: reads the command line, does the command. */
+/**
+ * The v3 etcdctl, which parses the command line and runs the command.
+ */
 public final class V3Program {
 
     private final Streams streams;
@@ -62,11 +64,10 @@ public final class V3Program {
     }
 
     /**
-     * Runs one command.
-     *
-     * @param words the whole command line, the verb among them
-     * @throws FlagFailure when a flag does not fit
-     */
+ * Runs one command.
+ * @param words the whole command line, including the command
+ * @throws FlagFailure if a flag is invalid
+ */
     public void run(V3Verb verb, List<String> words) throws InterruptedException {
         int separator = verb == V3Verb.WATCH ? words.indexOf("--") : -1;
         int end = separator < 0 ? words.size() : separator;
@@ -99,7 +100,9 @@ public final class V3Program {
         }
     }
 
-    /** Does what needs no cluster; false for all other commands. */
+    /**
+ * Runs a command that needs no cluster; returns false for all others.
+ */
     private boolean saysIt(V3Verb verb, Flags flags) {
         var out = streams.out();
         switch (verb) {
@@ -190,7 +193,9 @@ public final class V3Program {
         upkeep.defragment(endpoints.of(flags));
     }
 
-    /** A large state takes as long as it takes. */
+    /**
+ * No timeout, since the state may be large.
+ */
     private static void save(Flags flags, Connections connections, SnapshotCommands snapshots)
             throws CallFailed {
         try (var patient = connections.patient()) {

@@ -4,12 +4,14 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.ctl.flag.FlagSpec;
 
-/** The v3 commands and the flags of their own. */
+/**
+ * The v3 commands and their flags.
+ */
 public enum V3Verb {
     PUT(
             "put",
             FlagSpec.text("lease", "lease ID to attach, in hexadecimal"),
-            FlagSpec.onOff("prev-kv", "write the pair as it was"),
+            FlagSpec.onOff("prev-kv", "print the previous key-value pair"),
             FlagSpec.onOff("ignore-value", "keep the value"),
             FlagSpec.onOff("ignore-lease", "keep the lease")),
     GET(
@@ -17,44 +19,44 @@ public enum V3Verb {
             FlagSpec.text("consistency", "l (linearizable) or s (serializable)"),
             FlagSpec.text("order", "ASCEND or DESCEND"),
             FlagSpec.text("sort-by", "CREATE, KEY, MODIFY, VALUE or VERSION"),
-            FlagSpec.number("limit", "at most so many results"),
-            FlagSpec.onOff("prefix", "all keys that begin so"),
+            FlagSpec.number("limit", "maximum number of results"),
+            FlagSpec.onOff("prefix", "all keys with this prefix"),
             FlagSpec.onOff("from-key", "all keys from this one on"),
             FlagSpec.number("rev", "as of this revision"),
-            FlagSpec.number("min-create-rev", "only keys made in this revision or later"),
-            FlagSpec.number("max-create-rev", "only keys made in this revision or earlier"),
-            FlagSpec.number("min-mod-rev", "only keys last changed in this revision or later"),
-            FlagSpec.number("max-mod-rev", "only keys last changed in this revision or earlier"),
-            FlagSpec.onOff("count-only", "only how many there are; with -w fields"),
+            FlagSpec.number("min-create-rev", "minimum create revision"),
+            FlagSpec.number("max-create-rev", "maximum create revision"),
+            FlagSpec.number("min-mod-rev", "minimum modification revision"),
+            FlagSpec.number("max-mod-rev", "maximum modification revision"),
+            FlagSpec.onOff("count-only", "print only the count; needs -w fields"),
             FlagSpec.onOff("keys-only", "no values"),
             FlagSpec.onOff("print-value-only", "no keys")),
     DEL(
             "del",
-            FlagSpec.onOff("prefix", "all keys that begin so"),
-            FlagSpec.onOff("prev-kv", "write the pairs as they were"),
+            FlagSpec.onOff("prefix", "all keys with this prefix"),
+            FlagSpec.onOff("prev-kv", "print the deleted key-value pairs"),
             FlagSpec.onOff("range", "accepted: KEY END is a range without it, too"),
             FlagSpec.onOff("from-key", "all keys from this one on")),
-    TXN("txn", FlagSpec.onOff("interactive", "ask for the lines").or('i')),
+    TXN("txn", FlagSpec.onOff("interactive", "prompt for each part").or('i')),
     WATCH(
             "watch",
             FlagSpec.onOff("interactive", "read lines: watch KEY [END], progress").or('i'),
-            FlagSpec.onOff("prefix", "all keys that begin so"),
+            FlagSpec.onOff("prefix", "all keys with this prefix"),
             FlagSpec.onOff("from-key", "all keys from this one on"),
             FlagSpec.number("rev", "from this revision on"),
-            FlagSpec.onOff("prev-kv", "tell pairs as they were before, too"),
-            FlagSpec.onOff("progress-notify", "let the cluster tell now and then how far it is")),
+            FlagSpec.onOff("prev-kv", "print the previous key-value pairs too"),
+            FlagSpec.onOff("progress-notify", "request periodic progress notifications")),
     LEASE_GRANT("lease grant"),
     LEASE_REVOKE("lease revoke"),
-    LEASE_TIME_TO_LIVE("lease timetolive", FlagSpec.onOff("keys", "tell the keys too")),
+    LEASE_TIME_TO_LIVE("lease timetolive", FlagSpec.onOff("keys", "list the attached keys")),
     LEASE_LIST("lease list"),
-    LEASE_KEEP_ALIVE("lease keep-alive", FlagSpec.onOff("once", "once, not for ever")),
-    LOCK("lock", FlagSpec.number("ttl", "seconds after which a lost holder's lock is free (10)")),
+    LEASE_KEEP_ALIVE("lease keep-alive", FlagSpec.onOff("once", "renew once and exit")),
+    LOCK("lock", FlagSpec.number("ttl", "session TTL in seconds (10)")),
     ELECT("elect", FlagSpec.onOff("listen", "observe who leads").or('l')),
     MEMBER_LIST("member list"),
     MEMBER_ADD(
             "member add",
             FlagSpec.text("peer-urls", "the new member's peer URLs, separated by commas"),
-            FlagSpec.onOff("learner", "without a vote until promoted")),
+            FlagSpec.onOff("learner", "add as a non-voting learner")),
     MEMBER_REMOVE("member remove"),
     MEMBER_UPDATE(
             "member update",
@@ -78,20 +80,20 @@ public enum V3Verb {
     SNAPSHOT_RESTORE(
             "snapshot restore",
             FlagSpec.text("name", "the member's name (default)"),
-            FlagSpec.text("initial-cluster", "NAME=PEER_URL of all first members"),
-            FlagSpec.text("initial-cluster-token", "sets equal lists apart (etcd-cluster)"),
+            FlagSpec.text("initial-cluster", "NAME=PEER_URL of all initial members"),
+            FlagSpec.text("initial-cluster-token", "token of the new cluster (etcd-cluster)"),
             FlagSpec.text("initial-advertise-peer-urls", "the member's own peer URLs"),
-            FlagSpec.text("data-dir", "where to make it (NAME.etcd)"),
-            FlagSpec.text("wal-dir", "where the log goes, when not there"),
+            FlagSpec.text("data-dir", "data dir to create (NAME.etcd)"),
+            FlagSpec.text("wal-dir", "WAL dir, if outside the data dir"),
             FlagSpec.onOff("skip-hash-check", "for a file without its checksum"),
-            FlagSpec.number("bump-revision", "leave out so many revisions"),
-            FlagSpec.onOff("mark-compacted", "end watches from before")),
+            FlagSpec.number("bump-revision", "increase the revision by this amount"),
+            FlagSpec.onOff("mark-compacted", "mark it compacted, which cancels old watches")),
     MOVE_LEADER("move-leader"),
     USER_ADD(
             "user add",
             FlagSpec.onOff("interactive", "ask twice; else read one line (true)"),
             FlagSpec.text("new-user-password", "the password"),
-            FlagSpec.onOff("no-password", "for who comes by certificate")),
+            FlagSpec.onOff("no-password", "for certificate authentication only")),
     USER_DELETE("user delete"),
     USER_GET("user get", FlagSpec.onOff("detail", "with the permissions of each role")),
     USER_LIST("user list"),
@@ -105,27 +107,27 @@ public enum V3Verb {
     ROLE_LIST("role list"),
     ROLE_GRANT_PERMISSION(
             "role grant-permission",
-            FlagSpec.onOff("prefix", "all keys that begin so"),
+            FlagSpec.onOff("prefix", "all keys with this prefix"),
             FlagSpec.onOff("from-key", "all keys from this one on")),
     ROLE_REVOKE_PERMISSION(
             "role revoke-permission",
-            FlagSpec.onOff("prefix", "all keys that begin so"),
+            FlagSpec.onOff("prefix", "all keys with this prefix"),
             FlagSpec.onOff("from-key", "all keys from this one on")),
     AUTH_ENABLE("auth enable"),
     AUTH_DISABLE("auth disable"),
     AUTH_STATUS("auth status"),
     MAKE_MIRROR(
             "make-mirror",
-            FlagSpec.text("prefix", "only keys that begin so"),
+            FlagSpec.text("prefix", "only keys with this prefix"),
             FlagSpec.number("rev", "only changes from this revision on, no first copy"),
-            FlagSpec.text("dest-prefix", "what they begin with over there"),
-            FlagSpec.onOff("no-dest-prefix", "leave the prefix out over there"),
-            FlagSpec.onOff("dest-insecure-transport", "as --insecure-transport, over there"),
-            FlagSpec.text("dest-cacert", "as --cacert, over there"),
-            FlagSpec.text("dest-cert", "as --cert, over there"),
-            FlagSpec.text("dest-key", "as --key, over there"),
-            FlagSpec.text("dest-user", "as --user, over there"),
-            FlagSpec.text("dest-password", "as --password, over there")),
+            FlagSpec.text("dest-prefix", "prefix in the destination"),
+            FlagSpec.onOff("no-dest-prefix", "strip the prefix in the destination"),
+            FlagSpec.onOff("dest-insecure-transport", "--insecure-transport for the destination"),
+            FlagSpec.text("dest-cacert", "--cacert for the destination"),
+            FlagSpec.text("dest-cert", "--cert for the destination"),
+            FlagSpec.text("dest-key", "--key for the destination"),
+            FlagSpec.text("dest-user", "--user for the destination"),
+            FlagSpec.text("dest-password", "--password for the destination")),
     CHECK_PERF(
             "check perf",
             FlagSpec.text("load", "s, m, l or xl (s)"),
@@ -152,7 +154,9 @@ public enum V3Verb {
         this.flags = List.of(flags);
     }
 
-    /** One or two words. */
+    /**
+ * The command's name, of one or two words.
+ */
     public String words() {
         return words;
     }
@@ -173,12 +177,16 @@ public enum V3Verb {
         return this != SNAPSHOT_STATUS && this != SNAPSHOT_RESTORE;
     }
 
-    /** How many words it is called by. */
+    /**
+ * The number of words in its name.
+ */
     int size() {
         return words.indexOf(' ') < 0 ? 1 : 2;
     }
 
-    /** The command that these words begin with. */
+    /**
+ * Finds the command that these arguments begin with.
+ */
     public static Optional<V3Verb> of(List<String> words) {
         var called = String.join(" ", words) + " ";
         for (var verb : values()) {

@@ -1,15 +1,21 @@
 package turtlelab.ctl.wire;
 
-/** What came back from a member, whole or only begun. */
+/**
+ * An HTTP response, complete or still streaming.
+ */
 public sealed interface Answered permits Opened, Reply {
 
     /** The HTTP status. */
     int status();
 
-    /** The index of the v2 store when it answered, 0 when it did not say. */
+    /**
+ * The v2 store's index in the response; 0 if absent.
+ */
     long index();
 
-    /** Whether the member itself is in trouble, so that another may do better. */
+    /**
+ * Whether the status is 5xx, so that another member may do better.
+ */
     default boolean isServerFailure() {
         return status() / 100 == 5;
     }

@@ -11,25 +11,28 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A read JSON value: a map, list, text (numbers too), truth or nothing. Far quicker to load than
- * data binding, which would double the time of a short command.
+ * A parsed JSON value: map, list, string (numbers too), boolean or absent. It loads far faster than data binding, which would double the time of a short command.
  */
 public record Json(Optional<Object> value) {
 
     private static final Json NOTHING = new Json(Optional.empty());
 
-    /** What stands for something that is not there. */
+    /**
+ * Returns the absent value.
+ */
     public static Json nothing() {
         return NOTHING;
     }
 
-    /** Reads a text; nothing when it is no JSON. */
+    /**
+ * Parses a text; empty if it is not JSON.
+ */
     public static Optional<Json> parse(String text) {
         try (var parser = new JsonFactory().createParser(text)) {
             return parser.nextToken() == null
                     ? Optional.empty()
                     : Optional.of(new Json(read(parser)));
-        } catch (IOException _) { // it is no JSON
+        } catch (IOException _) { // not JSON
             return Optional.empty();
         }
     }

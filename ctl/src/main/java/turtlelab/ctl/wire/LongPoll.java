@@ -18,14 +18,15 @@ import java.util.concurrent.TimeoutException;
 import turtlelab.join.base.SocketUrl;
 
 /**
- * Asks by the JDK's new client, which is slower to load, what the old one cannot: the head of the
- * answer must come in time, the rest may take for ever. Repeats no write by itself either.
+ * A client whose timeout covers only the response headers. That needs the JDK's HttpClient, which is slower to load. It never retries a write.
  */
 public final class LongPoll {
 
     private static final Duration FOR_EVER = Duration.ofDays(365);
 
-    /** The client's classes may take this long to load on a busy machine, before it asks at all. */
+    /**
+ * Extra time for the first request, to load the client's classes on a busy machine.
+ */
     private static final Duration LOADING = Duration.ofSeconds(3);
 
     private final Wire wire;
@@ -33,7 +34,9 @@ public final class LongPoll {
     private final HttpClient http;
     private Duration loading = LOADING;
 
-    /** Asks with the credentials of this wire; its limit is that of connecting and of the head. */
+    /**
+ * Uses this transport's credentials, and its timeout for connecting and for the headers.
+ */
     public LongPoll(Wire wire) {
         this.wire = wire;
         this.limit = wire.limit().isPositive() ? wire.limit() : FOR_EVER;
@@ -46,7 +49,9 @@ public final class LongPoll {
                         .build();
     }
 
-    /** Asks this endpoint. */
+    /**
+ * Sends a request to this endpoint.
+ */
     public Opened ask(String endpoint, Request request) throws NoReply, InterruptedException {
         if (SocketUrl.parse(endpoint).isPresent()) {
             return new SocketCall(wire, endpoint).open(request);
@@ -66,7 +71,9 @@ public final class LongPoll {
         }
     }
 
-    /** That of the member, and at first what we need ourselves. */
+    /**
+ * Returns the timeout, extended for class loading on the first call.
+ */
     private Duration patience() {
         var patience = limit.plus(loading);
         loading = Duration.ZERO;

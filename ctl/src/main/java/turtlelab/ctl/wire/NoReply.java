@@ -14,7 +14,9 @@ import turtlelab.join.base.SocketUrl;
 import turtlelab.join.base.UrlAuthority;
 import turtlelab.join.tls.TlsTrouble;
 
-/** An endpoint gave no answer; the message is in Go's words. */
+/**
+ * Thrown when an endpoint does not respond; the message is Go's.
+ */
 public final class NoReply extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -71,12 +73,16 @@ public final class NoReply extends IOException {
         return new NoReply("client: endpoint " + endpoint + " exceeded header timeout", true);
     }
 
-    /** The connection ended before the answer did. */
+    /**
+ * The connection closed before the response was complete.
+ */
     static NoReply cutOff() {
         return new NoReply("EOF", true);
     }
 
-    /** Whether the request may have reached the member, and may have been done. */
+    /**
+ * Whether the member may have received and applied the request.
+ */
     public boolean wasSent() {
         return wasSent;
     }

@@ -6,14 +6,15 @@ import java.io.IOException;
 import java.io.InputStream;
 
 /**
- * An answer that has begun.
- *
- * @param index of the v2 store when it began
- * @param body comes when it comes
+ * A response whose headers have arrived.
+ * @param index the v2 store's index in the headers
+ * @param body may block indefinitely
  */
 public record Opened(int status, long index, InputStream body) implements Answered, AutoCloseable {
 
-    /** Waits for the whole answer. */
+    /**
+ * Reads the whole response.
+ */
     public Reply reply() throws NoReply {
         try (body) {
             return new Reply(status, new String(body.readAllBytes(), UTF_8), index);
@@ -22,12 +23,14 @@ public record Opened(int status, long index, InputStream body) implements Answer
         }
     }
 
-    /** Waits no longer. */
+    /**
+ * Abandons the response.
+ */
     @Override
     public void close() {
         try {
             body.close();
-        } catch (IOException _) { // nobody wants the rest
+        } catch (IOException _) { // the rest is not needed
             return;
         }
     }

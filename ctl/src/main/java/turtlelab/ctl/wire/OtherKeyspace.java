@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import turtlelab.join.tls.Tls;
 
 /**
- * Tells who looks for a key in one keyspace that it is in the other: etcd keeps v2 and v3 apart.
+ * A hint that a missing key exists in the other keyspace, since etcd keeps v2 and v3 apart.
  */
 public record OtherKeyspace(List<String> endpoints, Tls tls) {
 
@@ -53,7 +53,7 @@ public record OtherKeyspace(List<String> endpoints, Tls tls) {
             try {
                 var reply = wire.ask(endpoint.replaceFirst("/$", ""), request);
                 return reply.status() == OK ? Json.parse(reply.body()) : Optional.empty();
-            } catch (NoReply _) { // then perhaps the next endpoint knows
+            } catch (NoReply _) { // try the next endpoint
             }
         }
         return Optional.empty();

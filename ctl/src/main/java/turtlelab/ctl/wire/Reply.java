@@ -1,8 +1,7 @@
 package turtlelab.ctl.wire;
 
 /**
- * What a member answered.
- *
- * @param index of the v2 store when it answered, 0 when it did not say
+ * A complete HTTP response.
+ * @param index the v2 store's index; 0 if absent
  */
 public record Reply(int status, String body, long index) implements Answered {}

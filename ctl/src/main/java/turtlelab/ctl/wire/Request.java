@@ -17,7 +17,9 @@ import java.util.stream.Collectors;
  */
 public record Request(Method method, String path, String body, String type, String shown) {
 
-    /** What a request may do. */
+    /**
+ * The HTTP method.
+ */
     public enum Method {
         GET,
         PUT,
@@ -60,7 +62,9 @@ public record Request(Method method, String path, String body, String type, Stri
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Whether doing it twice is as good as doing it once, even with others' writes between. */
+    /**
+ * Whether it is safe to retry, even with other clients' writes in between.
+ */
     public boolean mayBeRepeated() {
         return method == Method.GET;
     }

@@ -18,8 +18,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.join.base.SocketUrl;
 
 /**
- * One request over a Unix socket, which neither of the JDK's clients can open. It speaks HTTP/1.0:
- * then an answer has no chunks, and ends with its connection.
+ * An HTTP request over a Unix socket, which neither JDK client supports. It uses HTTP/1.0, so the response is not chunked and ends with the connection.
  */
 final class SocketCall {
     private static final Pattern STATUS = Pattern.compile("HTTP/1\\.[01] ([0-9]{3})");
@@ -44,12 +43,16 @@ final class SocketCall {
         this.url = SocketUrl.parse(endpoint).orElseThrow();
     }
 
-    /** The whole answer, within the wire's limit. */
+    /**
+ * Reads the whole response within the transport's timeout.
+ */
     Reply ask(Request request) throws NoReply {
         return inTime(() -> exchange(request).reply());
     }
 
-    /** The head of the answer, within the wire's limit; the rest may take for ever. */
+    /**
+ * Reads the headers within the transport's timeout; the body has none.
+ */
     Opened open(Request request) throws NoReply {
         return inTime(() -> exchange(request));
     }

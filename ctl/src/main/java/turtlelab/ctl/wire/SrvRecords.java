@@ -10,7 +10,9 @@ import turtlelab.join.srv.DnsFailure;
 import turtlelab.join.srv.OwnNameServer;
 import turtlelab.join.srv.SrvEndpoints;
 
-/** Endpoints out of SRV records, where {@code --discovery-srv} names a domain. */
+/**
+ * The {@code --discovery-srv} flags, and the lookup of endpoints in SRV records.
+ */
 public final class SrvRecords {
     /** The flag that names the domain. */
     public static final String DOMAIN = "discovery-srv";
@@ -23,12 +25,16 @@ public final class SrvRecords {
 
     private SrvRecords() {}
 
-    /** What {@link #DOMAIN} is, with the letter that an API has for it. */
+    /**
+ * Returns the {@link #DOMAIN} flag with an API's shorthand.
+ */
     public static FlagSpec domain(char letter) {
         return FlagSpec.text(DOMAIN, "domain with SRV records of clients").or(letter);
     }
 
-    /** What {@link #PLAIN_TOO} is. */
+    /**
+ * Returns the {@link #PLAIN_TOO} flag.
+ */
     public static FlagSpec plainToo() {
         return FlagSpec.onOff(PLAIN_TOO, "take http from SRV records (true)");
     }

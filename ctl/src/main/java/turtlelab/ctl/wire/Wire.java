@@ -15,12 +15,9 @@ import turtlelab.join.base.SocketUrl;
 import turtlelab.join.tls.Tls;
 
 /**
- * Speaks HTTP to one endpoint at a time and never repeats a request by itself.
- *
- * <p>Uses the JDK's old client: the new one takes half a second longer to load.
- *
- * @param limit of connecting, and again of waiting for the answer; none unless positive
- * @param credentials {@code user:password}, when the cluster wants them
+ * An HTTP client for one endpoint at a time, without automatic retries. <p>Uses HttpURLConnection, since HttpClient takes half a second longer to load.
+ * @param limit the connect timeout and the read timeout; none unless positive
+ * @param credentials {@code user:password}, if required
  */
 public record Wire(Duration limit, Optional<String> credentials, Tls tls) {
 
@@ -28,7 +25,9 @@ public record Wire(Duration limit, Optional<String> credentials, Tls tls) {
     private static final int UNAUTHORIZED = 401;
     private static final int NO_LIMIT = 0;
 
-    /** Asks this endpoint. */
+    /**
+ * Sends a request to this endpoint.
+ */
     public Reply ask(String endpoint, Request request) throws NoReply {
         if (SocketUrl.parse(endpoint).isPresent()) {
             return new SocketCall(this, endpoint).ask(request);
@@ -58,9 +57,8 @@ public record Wire(Duration limit, Optional<String> credentials, Tls tls) {
     }
 
     /**
-     * A write was refused for want of credentials, and the old client keeps the answer to itself.
-     * What was refused may be asked again.
-     */
+ * HttpURLConnection hides the body of a 401 response to a write. The write was rejected, so it is safe to resend with the other client.
+ */
     private Reply askAgain(String endpoint, Request request) throws NoReply {
         try (var answer = new LongPoll(this).ask(endpoint, request)) {
             return answer.reply();

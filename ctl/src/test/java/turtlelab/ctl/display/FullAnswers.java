@@ -23,13 +23,17 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A member that gives every call the same answer each time, with every field filled. */
+/**
+ * A fake member that returns a fixed response to each call, with every field set.
+ */
 final class FullAnswers implements AutoCloseable {
 
     private static final String HOST = "127.9.2.3";
     private static final int DEEPEST = 4;
 
-    /** No UTF-8, and what a careless printf would take for a format. */
+    /**
+ * Invalid UTF-8 that also looks like a printf format.
+ */
     private static final ByteString BYTES = ByteString.fromHex("00ff25730ac3");
 
     private final Server server;
@@ -84,7 +88,9 @@ final class FullAnswers implements AutoCloseable {
         }
     }
 
-    /** It is made, tells of changes, and ends by a compaction. */
+    /**
+ * The responses of a watch: created, events, then compacted.
+ */
     private static List<WatchResponse> lifeOf(WatchResponse full) {
         var bare = WatchResponse.newBuilder().setHeader(full.getHeader()).setWatchId(7).build();
         return List.of(

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.ctl.Ran;
 import turtlelab.ctl.RealEtcd;
 
-/** {@code -w protobuf} by Debian's etcdctl and by ours, at a member that tells both the same. */
+/**
+ * Compares {@code -w protobuf} of Debian's etcdctl and ours on identical responses.
+ */
 class ProtobufDisplayTest {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");

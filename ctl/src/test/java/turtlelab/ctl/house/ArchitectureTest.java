@@ -5,7 +5,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.join.house.Layers;
 import turtlelab.join.house.TopDown;
 
-/** Who may use whom in etcdctl's language. */
+/**
+ * The allowed dependencies between the etcdctl packages.
+ */
 class ArchitectureTest implements TopDown {
 
     private static final Layers LAYERS =

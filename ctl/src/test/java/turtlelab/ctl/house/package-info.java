@@ -1,4 +1,6 @@
-/** The rules of the house as tests: who may use whom in etcdctl's language. */
+/**
+ * Architecture tests.
+ */
 @NullMarked
 package turtlelab.ctl.house;
 

@@ -14,7 +14,9 @@ import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Http;
 import turtlelab.join.base.Json;
 
-/** A real etcd on the usual ports of a loopback address, told by flags how to find the others. */
+/**
+ * A real etcd on the default ports of a loopback address, configured by flags.
+ */
 public final class EtcdProcess implements AutoCloseable {
 
     private static final Path PROGRAM = Path.of("/usr/bin/etcd");

@@ -14,7 +14,9 @@ import turtlelab.ctl.Ran;
 import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Thorough;
 
-/** Whatever the help of Debian's etcdctl offers, ours takes. */
+/**
+ * Our client accepts every command and flag in the help of Debian's etcdctl.
+ */
 class KnownWordsTest {
 
     private static final Pattern COMMAND =

@@ -1,6 +1,8 @@
 package turtlelab.drivers.api;
 
-/** What can be done to a node where it lives; a driver says which of these it offers. */
+/**
+ * A fault injection mechanism that a driver may support for a node.
+ */
 public enum Capability {
     /** SIGKILL its daemon. */
     KILL,
@@ -8,7 +10,9 @@ public enum Capability {
     PAUSE,
     /** Drop its packets by nftables: see {@link Driver#firewall}. */
     FIREWALL,
-    /** Listen in its place: see {@link Driver#socket}. */
+    /**
+ * Listen on its address: see {@link Driver#socket}.
+ */
     RELAY,
     /** Delay its packets with tc and netem, on its own machine. */
     NETEM,

@@ -13,56 +13,55 @@ import turtlelab.drivers.exec.Output;
 import turtlelab.drivers.exec.Shell;
 
 /**
- * Where nodes live: as processes, in network namespaces, in containers, in virtual machines. All
- * methods may be called by several threads at once, and all are safe to repeat. Start, stop, kill
- * and the other faults are written once above this, on {@link #process} and {@link #shell}.
- *
- * <p>What a driver makes on the machine it records under the lab's state folder before it makes it,
- * so that {@link #destroy} finds it even when labctl was killed in between.
+ * A backend that runs nodes as processes, or in network namespaces, containers or virtual machines. All methods are thread-safe and idempotent. Start, stop, kill and the other faults are implemented once, on top of {@link #process} and {@link #shell}. <p>A driver records each resource in the lab's state directory before creating it, so that {@link #destroy} finds it even if labctl was killed in between.
  */
 public interface Driver {
 
-    /** As it is written in {@code lab.yaml}. */
+    /**
+ * The driver's name in {@code lab.yaml}.
+ */
     String name();
 
     Set<Capability> capabilities();
 
-    /** Where the node lives, or will live; touches nothing. */
+    /**
+ * The node's address and paths, whether or not it exists yet. Has no side effects.
+ */
     Place place(NodeSpec node);
 
     /**
-     * Makes the nodes' places, all together; leaves those that are there as they are.
-     *
-     * @param told gets a line now and then where it takes long
-     * @throws turtlelab.drivers.exec.LabFailure when this machine cannot have such places
-     */
+ * Creates the resources of all given nodes; existing ones are left unchanged.
+ * @param told receives progress messages during slow steps
+ * @throws turtlelab.drivers.exec.LabFailure if this host cannot create them
+ */
     void create(List<NodeSpec> nodes, Consumer<String> told);
 
-    /** Removes the nodes' places with all data and logs; their daemons must have been stopped. */
+    /**
+ * Removes the nodes with all data and logs; their daemons must have been stopped.
+ */
     void destroy(List<NodeSpec> nodes);
 
-    /** Commands on the node's machine. */
+    /**
+ * A shell on the node's machine.
+ */
     Shell shell(NodeSpec node);
 
     /**
-     * Starts the node's daemon, to live on when labctl ends; must not be called for a living one.
-     *
-     * @param daemon where the node's machine carries the daemon only its environment counts
-     */
+ * Starts the node's daemon, which outlives labctl. Must not be called while it is running.
+ * @param daemon the command; if the daemon is preinstalled, only its environment is used
+ */
     void launch(NodeSpec node, Command daemon);
 
     /**
-     * The node's daemon if it lives, and only if it is the one that we launched.
-     *
-     * @throws MachineLost when the node's machine cannot be asked
-     */
+ * The node's daemon, if it is running and is the process that we launched.
+ * @throws MachineLost if the node's machine is unreachable
+ */
     Optional<NodeProcess> process(NodeSpec node);
 
     /**
-     * Whether the node can be started, and runs.
-     *
-     * @throws MachineLost when the node's machine cannot be asked
-     */
+ * Whether the node is provisioned and running.
+ * @throws MachineLost if the node's machine is unreachable
+ */
     default Standing standing(NodeSpec node) {
         var look = Command.of("test", "-e", place(node).stamp().toString());
         return new Standing(shell(node).run(look).succeeded(), process(node));
@@ -83,7 +82,9 @@ public interface Driver {
         return ServerSocketChannel.open(StandardProtocolFamily.INET);
     }
 
-    /** Where {@code nft} sets the rules of the node's own network; empty while it has none. */
+    /**
+ * A shell that runs {@code nft} in the node's own network; empty while it has none.
+ */
     default Optional<Shell> firewall(NodeSpec node) {
         return Optional.empty();
     }
@@ -106,25 +107,30 @@ public interface Driver {
                 : Command.of("tail", "-n", String.valueOf(lines), file);
     }
 
-    /** Whether nodes are there that somebody made beside labctl, for it to take over. */
+    /**
+ * Whether there are nodes created outside labctl that it can adopt.
+ */
     default boolean findsNodes() {
         return false;
     }
 
-    /** How long a node has for an answer before it counts as silent. */
+    /**
+ * How long to wait for a node's response before treating it as unreachable.
+ */
     default Duration patience() {
         return Duration.ofSeconds(2);
     }
 
-    /** Whether nobody else can answer at a node's address, even when its daemon does not run. */
+    /**
+ * Whether a node's address stays reserved for it even while its daemon is not running.
+ */
     default boolean keepsAddresses() {
         return false;
     }
 
     /**
-     * Whether the nodes' machines carry the daemon in them, installed; else the daemon of this
-     * machine is launched.
-     */
+ * Whether the daemon is installed on the nodes' machines; otherwise the host's is launched.
+ */
     default boolean carriesTheDaemon() {
         return false;
     }

@@ -2,16 +2,17 @@ package turtlelab.drivers.api;
 
 import turtlelab.drivers.exec.LabFailure;
 
-/** A node's machine does not answer: nobody knows whether its daemon lives. */
+/**
+ * Thrown when a node's machine is unreachable, so the state of its daemon is unknown.
+ */
 public final class MachineLost extends LabFailure {
 
     private static final long serialVersionUID = 1;
 
     /**
-     * A machine that was asked in vain.
-     *
-     * @param message what was tried, and what cures it
-     */
+ * Creates the exception.
+ * @param message what was attempted, and the fix
+ */
     public MachineLost(String message) {
         super(Kind.UNAVAILABLE, message);
     }

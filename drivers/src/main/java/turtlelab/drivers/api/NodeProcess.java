@@ -1,8 +1,7 @@
 package turtlelab.drivers.api;
 
 /**
- * A node's daemon as the machine sees it now.
- *
- * @param residentBytes memory it holds (RSS), 0 where unknown
+ * The current state of a node's daemon process.
+ * @param residentBytes resident memory (RSS), 0 if unknown
  */
 public record NodeProcess(long pid, boolean paused, long residentBytes) {}

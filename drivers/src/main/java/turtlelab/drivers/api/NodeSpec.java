@@ -4,8 +4,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import java.util.regex.Pattern;
 
 /**
- * A node as {@code lab.yaml} knows it: its name and where it answers, once as a process on this
- * machine ({@code local}, a loopback address) and once as a machine of its own ({@code vm}).
+ * A node declared in {@code lab.yaml}: its name, its loopback address as a local process ({@code local}) and its address as a separate machine ({@code vm}).
  */
 public record NodeSpec(
         @JsonProperty(required = true) String name,

@@ -11,8 +11,7 @@ import java.util.regex.Pattern;
 import turtlelab.join.text.WholeFile;
 
 /**
- * Where a lab's state folder was when its nodes got their settings, which name it: another place
- * than now once it was moved, renamed or copied.
+ * The original and current path of a state directory that was moved, renamed or copied. The original path is taken from the nodes' configuration files.
  */
 public record Origin(Path then, Path now) {
 
@@ -20,7 +19,9 @@ public record Origin(Path then, Path now) {
     private static final Pattern DATA =
             Pattern.compile("^ETCD_DATA_DIR=\"?(/[^\"\\n]+)", Pattern.MULTILINE);
 
-    /** As the first node says whose settings name another place; empty when none does. */
+    /**
+ * Detects a move from the first node whose configuration names another path; empty if none does.
+ */
     public static Optional<Origin> of(Path now) {
         try (var nodes = Files.list(now)) {
             return nodes.map(node -> node.resolve(SETTINGS))
@@ -28,7 +29,7 @@ public record Origin(Path then, Path now) {
                     .sorted()
                     .flatMap(conf -> of(conf, now).stream())
                     .findFirst();
-        } catch (NoSuchFileException | NotDirectoryException _) { // nothing was made yet
+        } catch (NoSuchFileException | NotDirectoryException _) { // no node exists yet
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -40,7 +41,9 @@ public record Origin(Path then, Path now) {
         return data.find() ? ofData(Path.of(data.group(1)), now) : Optional.empty();
     }
 
-    /** Data that a user keeps elsewhere stay where they are. */
+    /**
+ * Ignores a data directory that the user configured outside the lab.
+ */
     private static Optional<Origin> ofData(Path data, Path now) {
         var home = data.getParent();
         var then = home == null ? null : home.getParent();
@@ -55,7 +58,7 @@ public record Origin(Path then, Path now) {
     private static boolean isSame(Path then, Path now) {
         try {
             return Files.isSameFile(then, now);
-        } catch (IOException _) { // it is not there any more
+        } catch (IOException _) { // it no longer exists
             return false;
         }
     }
@@ -68,7 +71,9 @@ public record Origin(Path then, Path now) {
         }
     }
 
-    /** Lets a node's settings name the folder that they are in now. */
+    /**
+ * Rewrites the paths in a node's configuration to the current state directory.
+ */
     public static void settle(Path conf, Path now) {
         if (Files.isRegularFile(conf)) {
             of(conf, now).ifPresent(it -> it.settle(conf));

@@ -4,11 +4,9 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Where one node lives: its address, the host names it also listens on for clients, and its files,
- * as paths on the node's own machine.
- *
- * @param conf the rendered settings
- * @param data the daemon's data folder, made by the daemon
+ * A node's address, the additional host names it listens on for clients, and its paths on its own machine.
+ * @param conf the rendered configuration
+ * @param data the data directory, created by the daemon
  * @param log stdout and stderr of the daemon
  * @param stamp exists when the node is provisioned
  */

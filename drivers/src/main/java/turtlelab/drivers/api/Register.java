@@ -17,8 +17,7 @@ import java.util.UUID;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * A file in the lab's state folder that tells what a driver has on this machine for the lab, and
- * how it is called there. It is written before anything is made, and goes where the folder goes.
+ * A file in the lab's state directory that names the resources a driver has created for the lab. It is written before they are created, and moves with the directory.
  */
 public final class Register {
 
@@ -26,25 +25,28 @@ public final class Register {
 
     private final Path file;
 
-    /** The register in this file, which need not be there. */
+    /**
+ * Uses the given file, which need not exist.
+ */
     public Register(Path file) {
         this.file = file.toAbsolutePath().normalize();
     }
 
-    /** A name for a lab that no other has, whatever became of their folders. */
+    /**
+ * Returns a unique lab name that does not depend on the lab's directory.
+ */
     public static String newName() {
         return "lab" + UUID.randomUUID().toString().substring(0, NUMBER);
     }
 
     /**
-     * What is written there; nothing when nothing was made. What a copied folder tells of is the
-     * other lab's.
-     */
+ * The file's lines; empty if nothing was created. Also empty in a copied directory, whose resources belong to the original lab.
+ */
     public List<String> lines() {
         try {
             var lines = Files.readAllLines(file);
             if (isAnothers(lines)) {
-                Files.delete(file); // for good: the folder soon forgets where it came from
+                Files.delete(file); // delete now: the copy is undetectable once its paths are updated
                 return List.of();
             }
             return lines;
@@ -55,7 +57,9 @@ public final class Register {
         }
     }
 
-    /** The first line is a name that no two labs have. */
+    /**
+ * The first line is the lab's unique name.
+ */
     private boolean isAnothers(List<String> lines) throws IOException {
         var origin = Origin.of(file.resolveSibling(""));
         if (origin.isEmpty()) {
@@ -66,7 +70,9 @@ public final class Register {
                 && Files.readString(others).lines().findFirst().equals(lines.stream().findFirst());
     }
 
-    /** Writes it anew, as a whole. */
+    /**
+ * Replaces the file atomically.
+ */
     public void write(List<String> lines) {
         try {
             Files.write(beside(".new"), lines, CREATE, WRITE, TRUNCATE_EXISTING, SYNC);
@@ -76,7 +82,9 @@ public final class Register {
         }
     }
 
-    /** Removes it; all that it tells of must be gone. */
+    /**
+ * Deletes the file; all resources it lists must have been removed.
+ */
     public void forget() {
         try {
             Files.deleteIfExists(beside(".new"));
@@ -87,7 +95,9 @@ public final class Register {
         }
     }
 
-    /** Does this while no other thread, and no other labctl, does anything with this register. */
+    /**
+ * Runs the action under a lock that excludes other threads and other labctl processes.
+ */
     public synchronized void locked(Runnable work) {
         try {
             Files.createDirectories(file.getParent());

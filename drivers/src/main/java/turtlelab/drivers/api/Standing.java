@@ -3,9 +3,8 @@ package turtlelab.drivers.api;
 import java.util.Optional;
 
 /**
- * How a node stands on its machine.
- *
- * @param provisioned whether nothing is left to do before it can be started
- * @param process its daemon, if it lives
+ * The state of a node on its machine.
+ * @param provisioned whether it is ready to be started
+ * @param process its daemon, if running
  */
 public record Standing(boolean provisioned, Optional<NodeProcess> process) {}

@@ -7,12 +7,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Programs that a driver needs on this machine. */
+/**
+ * Lookup of the programs that a driver needs on this host.
+ */
 public final class Tools {
 
     private Tools() {}
 
-    /** The first of these that is not on the {@code PATH}, as a sentence; empty when all are. */
+    /**
+ * An error message for the first program that is not on the {@code PATH}; empty if all are.
+ */
     public static Optional<String> lacking(Map<String, String> environment, String... programs) {
         return Stream.of(programs)
                 .filter(program -> !isOn(environment, program))
@@ -20,7 +24,9 @@ public final class Tools {
                 .map("no `%s` on the PATH: install it"::formatted);
     }
 
-    /** Its file, where it is on the {@code PATH}; else its mere name, for an error to tell. */
+    /**
+ * The program's file on the {@code PATH}, or else its bare name, for a later error to report.
+ */
     public static String find(Map<String, String> environment, String program) {
         return folders(environment)
                 .map(folder -> Path.of(folder, program))

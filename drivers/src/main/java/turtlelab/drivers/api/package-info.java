@@ -1,4 +1,6 @@
-/** What every driver does: makes a place, starts a daemon there, runs commands beside it. */
+/**
+ * The driver interface: create a node, start its daemon and run commands on its machine.
+ */
 @NullMarked
 package turtlelab.drivers.api;
 

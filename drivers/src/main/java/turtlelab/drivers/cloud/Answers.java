@@ -15,7 +15,9 @@ import org.xml.sax.InputSource;
 import org.xml.sax.SAXException;
 import turtlelab.drivers.exec.LabFailure;
 
-/** Reads the API's XML, as far as we ask for it. */
+/**
+ * A parser for the parts of EC2's XML responses that the driver uses.
+ */
 final class Answers {
     private static final int SHOWN = 200;
 
@@ -24,8 +26,8 @@ final class Answers {
     static List<Instance> instances(String xml) {
         try {
             var answer = parse(xml);
-            if (!answer.getTagName().endsWith("InstancesResponse")) { // else it would say "none"
-                throw new SAXException("<" + answer.getTagName() + "> tells of no instances");
+            if (!answer.getTagName().endsWith("InstancesResponse")) { // do not mistake it for an empty list
+                throw new SAXException("<" + answer.getTagName() + "> is not an instance list");
             }
             return each(answer.getElementsByTagName("instanceId")).stream()
                     .map(id -> (Element) id.getParentNode())
@@ -34,7 +36,7 @@ final class Answers {
         } catch (SAXException | IOException e) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "the cloud's answer cannot be read: " + e.getMessage());
+                    "cannot parse the cloud's response: " + e.getMessage());
         }
     }
 
@@ -59,14 +61,16 @@ final class Answers {
                 .orElse("");
     }
 
-    /** Code and message of a refusal; the beginning of what is none. */
+    /**
+ * The code and message of an error response, or the start of any other body.
+ */
     static String refusal(String xml) {
         try {
             var errors = each(parse(xml).getElementsByTagName("Error"));
             if (!errors.isEmpty()) {
                 return text(errors.getFirst(), "Code") + ": " + text(errors.getFirst(), "Message");
             }
-        } catch (SAXException | IOException _) { // no XML: somebody else has answered
+        } catch (SAXException | IOException _) { // not XML: the response is not from the API
             return xml.substring(0, Math.min(xml.length(), SHOWN)).strip();
         }
         return xml.substring(0, Math.min(xml.length(), SHOWN)).strip();
@@ -104,7 +108,7 @@ final class Answers {
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
             var builder = factory.newDocumentBuilder();
-            builder.setErrorHandler(null); // what is wrong is thrown, and not printed
+            builder.setErrorHandler(null); // throw errors instead of printing them
             return builder.parse(new InputSource(new StringReader(xml))).getDocumentElement();
         } catch (ParserConfigurationException e) { // the JDK's own parser knows these features
             throw new IllegalStateException(e);

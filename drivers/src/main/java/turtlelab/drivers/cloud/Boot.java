@@ -7,15 +7,19 @@ import java.util.function.Consumer;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 
-/** Brings one node to a running instance, whatever has become of its last one. */
+/**
+ * A launcher that gives one node a running instance, whatever the state of its previous one.
+ */
 record Boot(Fleet fleet, NodeSpec node, Consumer<String> told) {
     static final Duration LIMIT = Duration.ofMinutes(5);
 
-    /** Orders an instance unless there is one; an order without an answer is sent again. */
+    /**
+ * Requests an instance unless one exists; resends a request that got no response.
+ */
     void order() {
         if (!fleet.await(LIMIT, this::isOrdered)) {
             throw failure(
-                    "another instance keeps the address %s: end it, or choose another in lab.yaml"
+                    "another instance uses the address %s: terminate it, or choose another in lab.yaml"
                             .formatted(node.vm()));
         }
     }
@@ -34,7 +38,7 @@ record Boot(Fleet fleet, NodeSpec node, Consumer<String> told) {
 
     private boolean send(Order order, boolean isFirst) {
         var orders = fleet.orders();
-        told.accept("%s: ordering an instance".formatted(node.name()));
+        told.accept("%s: launching an instance".formatted(node.name()));
         orders.note(order);
         try {
             orders.note(order.answered(fleet.ec2().run(orders.tag(), node, order.token())));
@@ -52,12 +56,14 @@ record Boot(Fleet fleet, NodeSpec node, Consumer<String> told) {
         }
     }
 
-    /** Waits until it runs, and starts it if somebody has stopped it. */
+    /**
+ * Waits until the instance is running, and starts it if it was stopped.
+ */
     Instance awaitRunning() {
         var running = new ArrayList<Instance>();
         if (!fleet.await(LIMIT, () -> running.addAll(running()))) {
             throw failure(
-                    "the instance of %s does not run after %d s"
+                    "the instance of %s is not running after %d s"
                             .formatted(node.name(), LIMIT.toSeconds()));
         }
         return running.getFirst();

@@ -21,9 +21,7 @@ import turtlelab.drivers.machine.Unit;
 import turtlelab.join.base.Clock;
 
 /**
- * Nodes as instances of a cloud. {@code cloud.yaml} says what they are, their addresses are those
- * of the lab's file; the daemon is the unit {@code turtled} in their image. Each order is written
- * down before it is sent, and stays there until its instance is seen to be gone.
+ * A driver that runs nodes as cloud instances, configured by {@code cloud.yaml}, with the addresses from the lab file. The daemon is the systemd unit {@code turtled} in their image. Each launch request is recorded before it is sent, and kept until its instance is confirmed terminated.
  */
 public final class CloudDriver implements MachineDriver {
 
@@ -33,7 +31,7 @@ public final class CloudDriver implements MachineDriver {
             "it has no public address. Unless this machine is in its network: `labctl down`, then"
                     + " public-address: true in cloud.yaml";
     private static final String SHUT_OUT =
-            "see user and key-file in cloud.yaml, and let its groups admit port 22 from here";
+            "check user and key-file in cloud.yaml, and allow port 22 from here in its security groups";
 
     private final Path state;
     private final Unit unit;
@@ -41,15 +39,21 @@ public final class CloudDriver implements MachineDriver {
     private final Fleet fleet;
     private final String ssh;
 
-    /** Where nodes were reached last; an instance keeps its addresses as long as it runs. */
+    /**
+ * The last known instance of each node; addresses do not change while an instance runs.
+ */
     private final Map<String, Instance> running = new ConcurrentHashMap<>();
 
-    /** Instances of the lab with this state folder. */
+    /**
+ * Creates the driver for the lab with this state directory.
+ */
     public CloudDriver(Path state) {
         this(state, System.getenv(), new Ec2.Clocks(InstantSource.system(), Clock.SYSTEM));
     }
 
-    /** The same, with the programs and the keys of this environment. */
+    /**
+ * Takes programs and credentials from the given environment.
+ */
     CloudDriver(Path state, Map<String, String> environment, Ec2.Clocks clocks) {
         this.state = state.toAbsolutePath().normalize();
         this.unit = new Unit(this.state);
@@ -59,7 +63,9 @@ public final class CloudDriver implements MachineDriver {
         this.ssh = Tools.find(environment, "ssh");
     }
 
-    /** What this machine lacks for it. */
+    /**
+ * Returns a requirement that this host does not meet, if any.
+ */
     public static Optional<String> lacking(Map<String, String> environment) {
         var credentials = Credentials.in(environment);
         return credentials.id().isEmpty() || credentials.secret().isEmpty()
@@ -77,7 +83,9 @@ public final class CloudDriver implements MachineDriver {
         return unit;
     }
 
-    /** Orders all that are missing, then waits until each runs and is reached. */
+    /**
+ * Launches the missing instances, then waits until each is running and reachable.
+ */
     @Override
     public void create(List<NodeSpec> nodes, Consumer<String> told) {
         nodes.forEach(profile::checkAddress);
@@ -100,7 +108,7 @@ public final class CloudDriver implements MachineDriver {
             var cause = instance.publicAddress().isEmpty() ? NO_PUBLIC_ADDRESS : SHUT_OUT;
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "%s does not let us in over ssh as %s after %d s: %s"
+                    "%s is not reachable over ssh as %s after %d s: %s"
                             .formatted(node.name(), profile.user(), Boot.LIMIT.toSeconds(), cause));
         }
     }
@@ -113,7 +121,9 @@ public final class CloudDriver implements MachineDriver {
         }
     }
 
-    /** Also ends instances that a killed labctl had ordered. */
+    /**
+ * Also terminates instances that a killed labctl had requested.
+ */
     @Override
     public void destroy(List<NodeSpec> nodes) {
         if (!fleet.orders().haveBegun()) {
@@ -137,7 +147,7 @@ public final class CloudDriver implements MachineDriver {
                         .orElseThrow(
                                 () ->
                                         new MachineLost(
-                                                "no instance of %s runs: `labctl up` makes it"
+                                                "no instance of %s is running: `labctl up` creates it"
                                                         .formatted(node.name())));
         var words =
                 new ArrayList<>(
@@ -147,7 +157,7 @@ public final class CloudDriver implements MachineDriver {
                                 "-oConnectTimeout=15",
                                 "-oStrictHostKeyChecking=accept-new",
                                 SshShell.pathOption("UserKnownHostsFile", knownHosts()),
-                                "-oHostKeyAlias=" + instance.id(), // addresses are used again
+                                "-oHostKeyAlias=" + instance.id(), // addresses are reused
                                 "-l",
                                 profile.user()));
         if (!profile.keyFile().isEmpty()) {

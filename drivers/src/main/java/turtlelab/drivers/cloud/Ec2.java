@@ -8,7 +8,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.cloud.Signature.Credentials;
 import turtlelab.join.base.Clock;
 
-/** Instances at an API like EC2's. Those of a lab carry its tag, so that no others are touched. */
+/**
+ * A client for an EC2-compatible API. A lab's instances are tagged, so no others are touched.
+ */
 final class Ec2 {
     private static final String TAG = "turtlelab";
     private static final String VERSION = "2016-11-15";
@@ -16,7 +18,9 @@ final class Ec2 {
     private final Profile profile;
     private final SignedCalls calls;
 
-    /** What time it is, and how to wait. */
+    /**
+ * The wall clock, and the clock used for waiting.
+ */
     record Clocks(InstantSource now, Clock time) {}
 
     Ec2(Profile profile, Credentials credentials, Clocks clocks) {
@@ -24,7 +28,9 @@ final class Ec2 {
         this.calls = new SignedCalls(profile, credentials, clocks);
     }
 
-    /** All instances of a lab, those that are gone too as long as the API remembers them. */
+    /**
+ * All instances of a lab, including terminated ones that the API still lists.
+ */
     List<Instance> tagged(String lab) {
         return describe("tag:" + TAG, lab);
     }
@@ -41,11 +47,10 @@ final class Ec2 {
     }
 
     /**
-     * Makes an instance.
-     *
-     * @param token of this order: given twice it makes one instance
-     * @return its id; empty where the answer has none
-     */
+ * Launches an instance.
+ * @param token the idempotency token
+ * @return the instance ID; empty if the response has none
+ */
     String run(String lab, NodeSpec node, String token) {
         var call = call("RunInstances");
         call.put("ImageId", profile.image());
@@ -70,7 +75,9 @@ final class Ec2 {
         return Answers.instances(calls.ask(call)).stream().map(Instance::id).findFirst().orElse("");
     }
 
-    /** Only an interface can ask for a public address, and then it must name all the rest. */
+    /**
+ * A public address requires a network interface, which must then hold all network settings.
+ */
     private void network(Map<String, String> call, NodeSpec node) {
         var of = profile.publicAddress().isPresent() ? "NetworkInterface.1." : "";
         profile.publicAddress()
@@ -92,17 +99,23 @@ final class Ec2 {
         call.put("TagSpecification.1.Tag.%d.Value".formatted(number), value);
     }
 
-    /** Ends an instance and its disks, if the cloud knows it yet. */
+    /**
+ * Terminates an instance and deletes its disks, if the API already knows it.
+ */
     void terminate(String id) {
         change("TerminateInstances", id);
     }
 
-    /** Starts one that was stopped. */
+    /**
+ * Starts a stopped instance.
+ */
     void start(String id) {
         change("StartInstances", id);
     }
 
-    /** What the cloud shows lags behind: callers look again, and repeat. */
+    /**
+ * The API is eventually consistent: callers poll and retry.
+ */
     private void change(String action, String id) {
         var call = call(action);
         call.put("InstanceId.1", id);

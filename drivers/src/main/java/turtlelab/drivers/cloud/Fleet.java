@@ -11,12 +11,16 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Deadline;
 
-/** What a lab has ordered, held against what the cloud shows. */
+/**
+ * A lab's instances, tracked by reconciling its launch requests with what the API lists.
+ */
 record Fleet(Ec2 ec2, Orders orders, Ec2.Clocks clocks) {
     private static final Duration PAUSE = Duration.ofSeconds(5);
     private static final Duration ENDING = Duration.ofMinutes(10);
 
-    /** An order, and its instance if the cloud shows it. */
+    /**
+ * A launch request, and its instance if the API lists it.
+ */
     record Seen(Order order, Optional<Instance> instance) {
         boolean is(Predicate<Instance> such) {
             return instance.filter(such).isPresent();
@@ -27,7 +31,9 @@ record Fleet(Ec2 ec2, Orders orders, Ec2.Clocks clocks) {
         return clocks.now().instant();
     }
 
-    /** Asks about the orders for these nodes. One whose instance has ended is told a last time. */
+    /**
+ * Refreshes these nodes' launch requests. A terminated instance is returned one last time.
+ */
     List<Seen> look(List<NodeSpec> nodes) {
         var shown = shown();
         var seen = new ArrayList<Seen>();
@@ -47,7 +53,9 @@ record Fleet(Ec2 ec2, Orders orders, Ec2.Clocks clocks) {
         return seen;
     }
 
-    /** By the lab's tag, which also finds what has no order; by id where the tag was removed. */
+    /**
+ * Lists by the lab's tag, which also finds unrecorded instances; by ID if the tag was removed.
+ */
     private List<Instance> shown() {
         var open = orders.all();
         var shown = new ArrayList<>(ec2.tagged(orders.tag()));
@@ -63,20 +71,21 @@ record Fleet(Ec2 ec2, Orders orders, Ec2.Clocks clocks) {
     }
 
     /**
-     * Ends the instances of these nodes, and returns when each is seen to be gone.
-     *
-     * @throws LabFailure when one is not; its order stays open
-     */
+ * Terminates these nodes' instances and waits for confirmation.
+ * @throws LabFailure if one is not confirmed; its request stays open
+ */
     void end(List<NodeSpec> nodes) {
         if (!await(ENDING, () -> endOnce(nodes))) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "not seen to be gone, and may still cost money: %s. Run `labctl down` again"
+                    "not confirmed terminated, and may still cost money: %s. Run `labctl down` again"
                             .formatted(orders.of(nodes)));
         }
     }
 
-    /** A refusal for one instance does not leave the others running. */
+    /**
+ * An error for one instance does not leave the others running.
+ */
     private boolean endOnce(List<NodeSpec> nodes) {
         var left = look(nodes).stream().filter(it -> !it.is(Instance::hasEnded)).toList();
         var refusals = new ArrayList<Refused>();
@@ -95,7 +104,9 @@ record Fleet(Ec2 ec2, Orders orders, Ec2.Clocks clocks) {
         return left.isEmpty();
     }
 
-    /** Asks every few seconds; whether the answer was yes in time. */
+    /**
+ * Polls every few seconds; returns whether the condition became true in time.
+ */
     boolean await(Duration limit, BooleanSupplier done) {
         try {
             return Deadline.in(limit, clocks.time()).await(PAUSE, done);
@@ -103,7 +114,7 @@ record Fleet(Ec2 ec2, Orders orders, Ec2.Clocks clocks) {
             Thread.currentThread().interrupt();
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "interrupted: `labctl down` removes what was made");
+                    "interrupted: `labctl down` removes what was created");
         }
     }
 }

@@ -4,13 +4,12 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A machine as the API shows it.
- *
- * @param token of the order that made it
- * @param node whose machine it is
- * @param state in the API's words: {@code pending}, {@code running}, …
+ * An instance as described by the API.
+ * @param token of its launch request
+ * @param node the node's name
+ * @param state the API's state name: {@code pending}, {@code running}, …
  * @param reason why it is in that state; may be empty
- * @param publicAddress where the world reaches it, if at all
+ * @param publicAddress its public IP address, if any
  */
 record Instance(
         String id,
@@ -23,7 +22,9 @@ record Instance(
 
     private static final Set<String> GONE = Set.of("shutting-down", "terminated");
 
-    /** Whether it costs nothing any more, and has given its address back. */
+    /**
+ * Whether it is no longer billed and has released its address.
+ */
     boolean hasEnded() {
         return state.equals("terminated");
     }

@@ -5,17 +5,20 @@ import java.time.Instant;
 import java.util.UUID;
 
 /**
- * An instance that was asked for, and costs money until it is seen to be gone.
- *
- * @param token the cloud makes one instance for it, however often it is sent
- * @param id of the instance; empty until the cloud has told it
- * @param sent when it was last about to be sent
+ * A request for an instance, which may cost money until it is confirmed terminated.
+ * @param token the idempotency token
+ * @param id the instance ID; empty until the API has returned it
+ * @param sent the time just before the latest attempt
  */
 record Order(String node, String token, String id, Instant sent) {
-    /** For so long the cloud may deny knowing of what it has just made. */
+    /**
+ * How long the API may take to list a new instance.
+ */
     private static final Duration UNSEEN = Duration.ofMinutes(5);
 
-    /** One that was never sent: a token stays taken long after its instance is gone. */
+    /**
+ * A request with a new token: a token cannot be reused until long after its instance is gone.
+ */
     static Order fresh(String node, Instant now) {
         return new Order(node, UUID.randomUUID().toString(), "", now);
     }
@@ -41,7 +44,9 @@ record Order(String node, String token, String id, Instant sent) {
         return instance.id().equals(id) || instance.token().equals(token);
     }
 
-    /** Whether the cloud would show its instance by now, if there were one. */
+    /**
+ * Whether the API would list the instance by now if it existed.
+ */
     boolean isDue(Instant now) {
         return now.isAfter(sent.plus(UNSEEN));
     }

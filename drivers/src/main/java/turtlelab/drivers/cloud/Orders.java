@@ -9,26 +9,32 @@ import turtlelab.drivers.api.Register;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * The lab's tag and its open orders, in its state folder. Both are written before they are sent.
+ * The files with the lab's tag and open launch requests. Both are written before they are sent.
  */
 final class Orders {
     private final Register tag;
     private final Register open;
     private final String api;
 
-    /** The orders at this API, which the file names in its first line. */
+    /**
+ * Opens the store for this API endpoint, which is the file's first line.
+ */
     Orders(Path state, String api) {
         this.tag = new Register(state.resolve("cloud-tag"));
         this.open = new Register(state.resolve("cloud-orders"));
         this.api = api;
     }
 
-    /** Whether anything was ever about to be ordered. */
+    /**
+ * Whether a launch may ever have been requested.
+ */
     boolean haveBegun() {
         return !tag.lines().isEmpty();
     }
 
-    /** Of this lab alone, from before its first instance to after its last. */
+    /**
+ * The lab's unique tag, which exists from before its first instance until after its last.
+ */
     String tag() {
         tag.locked(
                 () -> {
@@ -40,10 +46,9 @@ final class Orders {
     }
 
     /**
-     * The open orders.
-     *
-     * @throws LabFailure when they went to another API: this one would deny them all
-     */
+ * The open requests.
+ * @throws LabFailure if they were sent to another API, since this one would list none of them
+ */
     List<Order> all() {
         var lines = open.lines();
         if (lines.size() > 1 && !lines.getFirst().equals(api)) {
@@ -60,12 +65,16 @@ final class Orders {
         return all().stream().filter(it -> names.contains(it.node())).toList();
     }
 
-    /** Notes an order, or what has become known of it. */
+    /**
+ * Adds or updates a request.
+ */
     void note(Order order) {
         replace(order, List.of(order.line()));
     }
 
-    /** Strikes out an order of which nothing is left. */
+    /**
+ * Removes a request that has no instance left.
+ */
     void close(Order order) {
         replace(order, List.of());
     }
@@ -83,7 +92,9 @@ final class Orders {
                 });
     }
 
-    /** Removes the files; no order may be open. */
+    /**
+ * Deletes the files; no request may be open.
+ */
     void forget() {
         open.forget();
         tag.forget();

@@ -13,16 +13,15 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.yaml.YamlFile;
 
 /**
- * What every instance of a lab is made of, as {@code cloud.yaml} beside {@code lab.yaml} says it.
- *
+ * The instance settings in {@code cloud.yaml}, next to {@code lab.yaml}.
  * @param api such as {@code https://ec2.eu-central-1.amazonaws.com}
- * @param image with turtled installed, by {@code bootstrap/install.sh}
- * @param key name of the key pair that instances admit
- * @param keyFile its private half on this machine; empty for what ssh itself finds
- * @param user that the key admits, who may use sudo
- * @param subnet that the nodes' addresses ({@code vm}) are of
- * @param disk size of one more volume in GiB, 0 for none
- * @param publicAddress whether instances get one; empty for as the subnet says
+ * @param image with turtled installed by {@code bootstrap/install.sh}
+ * @param key the name of the SSH key pair
+ * @param keyFile the local private key; empty for ssh's default
+ * @param user the login user, who may use sudo
+ * @param subnet contains the nodes' {@code vm} addresses
+ * @param disk size of an additional volume in GiB, 0 for none
+ * @param publicAddress whether instances get one; empty for the subnet's default
  */
 record Profile(
         String api,
@@ -45,16 +44,14 @@ record Profile(
         groups = List.copyOf(groups);
         if (!api.matches("https?://[\\w.:\\[\\]-]+(/[\\w./~-]*)?")) {
             throw new IllegalArgumentException(
-                    "api: '%s' is no URL such as https://HOST".formatted(api));
+                    "api: '%s' is not a URL such as https://HOST".formatted(api));
         }
     }
 
     /**
-     * Goes on unless no subnet can have the node's address. AWS keeps the first four and the last
-     * of each subnet, and its largest is a /16.
-     *
-     * @throws LabFailure with addresses that will do
-     */
+ * Rejects an address that is reserved in every subnet. AWS reserves the first four and the last of each subnet, and its largest is a /16.
+ * @throws LabFailure with a suggestion of usable addresses
+ */
     void checkAddress(NodeSpec node) {
         if (api.contains(".amazonaws.com") && node.vm().matches(".*[.](0[.][0-3]|255[.]255)")) {
             throw wrong(
@@ -65,10 +62,9 @@ record Profile(
     }
 
     /**
-     * That of this folder, or of the nearest above that has one.
-     *
-     * @throws LabFailure when there is none, or it cannot be read
-     */
+ * Loads the profile from this directory or the nearest parent that has one.
+ * @throws LabFailure if there is none, or it cannot be read
+ */
     static Profile near(Path folder) {
         for (@Nullable Path above = folder; above != null; above = above.getParent()) {
             var file = above.resolve(FILE);
@@ -76,14 +72,16 @@ record Profile(
                 return YamlFile.read(file).as(Draft.class, Draft::profile);
             }
         }
-        throw wrong("no %s beside the lab's file: it says what instances are".formatted(FILE));
+        throw wrong("no %s beside the lab's file: create it to configure the instances".formatted(FILE));
     }
 
     private static LabFailure wrong(String message) {
         return new LabFailure(LabFailure.Kind.CONFIGURATION, message);
     }
 
-    /** What may stand in the file. */
+    /**
+ * The file's content before validation.
+ */
     private record Draft(
             @Nullable String api,
             @Nullable String region,

@@ -2,7 +2,9 @@ package turtlelab.drivers.cloud;
 
 import turtlelab.drivers.exec.LabFailure;
 
-/** The cloud has not done what it was asked, or has not said so. */
+/**
+ * Thrown when an API call fails or its outcome is unknown.
+ */
 final class Refused extends LabFailure {
     private static final long serialVersionUID = 1;
 
@@ -15,12 +17,16 @@ final class Refused extends LabFailure {
         this.didNothing = didNothing;
     }
 
-    /** Whether the cloud gave this code, such as {@code InvalidIPAddress.InUse}. */
+    /**
+ * Whether the API returned this error code, such as {@code InvalidIPAddress.InUse}.
+ */
     boolean is(String wanted) {
         return code.equals(wanted);
     }
 
-    /** Whether surely nothing came of the call: no answer was lost, and no server failed. */
+    /**
+ * Whether the call definitely had no effect: no lost response and no server error.
+ */
     boolean didNothing() {
         return didNothing;
     }

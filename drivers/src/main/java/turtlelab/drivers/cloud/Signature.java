@@ -15,10 +15,8 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * AWS's signature, version 4: proves that a request comes from who has the secret, and that nobody
- * has changed it. The secret is never sent.
- *
- * @param scope whom it is for: {@code REGION/SERVICE}
+ * A request signer for AWS Signature Version 4. The secret is never sent.
+ * @param scope the credential scope: {@code REGION/SERVICE}
  */
 record Signature(Credentials credentials, String scope) {
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
@@ -26,12 +24,13 @@ record Signature(Credentials credentials, String scope) {
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'").withZone(ZoneOffset.UTC);
 
     /**
-     * Who asks.
-     *
-     * @param session token of a temporary key; empty for one that lasts
-     */
+ * An AWS access key.
+ * @param session the session token; empty for a long-term key
+ */
     record Credentials(String id, String secret, String session) {
-        /** From AWS's own variables; empty texts where they are not set. */
+        /**
+ * Reads the standard AWS variables; unset ones become empty strings.
+ */
         static Credentials in(Map<String, String> environment) {
             return new Credentials(
                     environment.getOrDefault("AWS_ACCESS_KEY_ID", ""),
@@ -45,7 +44,9 @@ record Signature(Credentials credentials, String scope) {
         }
     }
 
-    /** A request: its headers by lower-case name, in their order. */
+    /**
+ * A request to sign, with headers sorted by lower-case name.
+ */
     record Request(
             String method,
             String path,
@@ -53,12 +54,16 @@ record Signature(Credentials credentials, String scope) {
             SortedMap<String, String> headers,
             String body) {}
 
-    /** A moment as {@code x-amz-date} has it. */
+    /**
+ * Formats a time for {@code x-amz-date}.
+ */
     static String date(Instant moment) {
         return SECOND.format(moment);
     }
 
-    /** The header {@code Authorization} of a request that has its {@code x-amz-date}. */
+    /**
+ * Returns the {@code Authorization} header for a request that has an {@code x-amz-date}.
+ */
     String of(Request request) {
         var date = request.headers().getOrDefault("x-amz-date", "");
         var day = date.substring(0, date.indexOf('T'));

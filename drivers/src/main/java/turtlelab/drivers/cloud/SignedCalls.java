@@ -18,7 +18,9 @@ import java.util.stream.Collectors;
 import turtlelab.drivers.cloud.Signature.Credentials;
 import turtlelab.join.base.Reason;
 
-/** Forms in, XML out, signed. All our calls are safe to repeat, so what fails on the way is. */
+/**
+ * An HTTP client that posts signed forms. All calls are idempotent, so transient errors are retried.
+ */
 final class SignedCalls {
     private static final String FORM = "application/x-www-form-urlencoded; charset=utf-8";
     private static final String THROTTLED = "RequestLimitExceeded";
@@ -43,10 +45,9 @@ final class SignedCalls {
     }
 
     /**
-     * The answer to a call.
-     *
-     * @throws Refused when there is none
-     */
+ * Sends a call and returns the XML response.
+ * @throws Refused if the call fails
+ */
     String ask(Map<String, String> call) {
         var body =
                 call.entrySet().stream()
@@ -56,7 +57,7 @@ final class SignedCalls {
             return ask(call.getOrDefault("Action", ""), body);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            throw new Refused("interrupted while asking the cloud", "", false);
+            throw new Refused("interrupted while calling the cloud API", "", false);
         }
     }
 
@@ -106,7 +107,9 @@ final class SignedCalls {
         return request.header("Authorization", signature.of(signed)).build();
     }
 
-    /** The header {@code Host} as Java's client sends it: without the scheme's usual port. */
+    /**
+ * The {@code Host} header as Java's client sends it: without the scheme's default port.
+ */
     static String host(URI api) {
         int usual = api.getScheme().equals("https") ? 443 : 80;
         return api.getPort() == usual ? api.getHost() : api.getAuthority();

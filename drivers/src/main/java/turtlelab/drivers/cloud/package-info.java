@@ -1,4 +1,6 @@
-/** Nodes as instances of a cloud with an API like EC2's; reached over OpenSSH. */
+/**
+ * The driver for instances of an EC2-compatible cloud, reached over OpenSSH.
+ */
 @NullMarked
 package turtlelab.drivers.cloud;
 

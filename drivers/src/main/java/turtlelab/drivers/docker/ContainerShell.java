@@ -12,9 +12,7 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.join.base.Streams;
 
 /**
- * The shell of a node in a container. Its files are folders of this machine, on the same paths
- * inside, so labctl's own commands run here, whether the container runs or not; what a user
- * attaches runs inside.
+ * A shell for a node in a container. The node's files are bind-mounted at their host paths, so labctl's own commands run on the host, even if the container is stopped. Only attached user commands run inside.
  */
 record ContainerShell(Containers containers, String container) implements Shell {
 

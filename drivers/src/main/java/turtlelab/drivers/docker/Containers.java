@@ -18,10 +18,8 @@ import turtlelab.drivers.exec.Output;
 import turtlelab.drivers.exec.Shell;
 
 /**
- * The program {@code docker}, or {@code podman}, which understands the same words.
- *
- * @param program its file; {@code LAB_CONTAINERS} in the environment names one, else it is looked
- *     for on the {@code PATH}
+ * A wrapper for the {@code docker} or {@code podman} command, which take the same arguments.
+ * @param program the executable, named by {@code LAB_CONTAINERS} or found on the {@code PATH}
  */
 record Containers(String program) {
 
@@ -31,9 +29,8 @@ record Containers(String program) {
     private static final Shell SHELL = new LocalShell(Duration.ofMinutes(1));
 
     /**
-     * The program that is asked for or, failing that, there; empty when neither is. Of two the
-     * first that answers: docker's client is often there without its daemon.
-     */
+ * Finds the configured or installed program, if any. If both are installed, picks the first that responds: docker's client is often present without its daemon.
+ */
     static Optional<Containers> of(Map<String, String> environment) {
         var asked = environment.get(CHOICE);
         var there =
@@ -54,7 +51,9 @@ record Containers(String program) {
                 .map(file -> new Containers(file.toString()));
     }
 
-    /** What this machine lacks, with its cure; empty when containers can be made here. */
+    /**
+ * Returns an error message with the fix if neither program is installed.
+ */
     static Optional<String> lacking(Map<String, String> environment) {
         return of(environment).isPresent()
                 ? Optional.empty()
@@ -65,10 +64,9 @@ record Containers(String program) {
     }
 
     /**
-     * The program, where there must be one.
-     *
-     * @throws LabFailure when there is none
-     */
+ * Finds the program or fails.
+ * @throws LabFailure if there is none
+ */
     static Containers in(Map<String, String> environment) {
         return of(environment)
                 .orElseThrow(
@@ -79,11 +77,9 @@ record Containers(String program) {
     }
 
     /**
-     * The very program that made a lab's containers, wherever it is by now; the other one would not
-     * know them.
-     *
-     * @throws MachineLost when it is gone
-     */
+ * Finds the program that created a lab's containers, even if it has moved; the other one would not see them.
+ * @throws MachineLost if it is no longer installed
+ */
     static Containers again(String program, Map<String, String> environment) {
         var file = Path.of(program);
         return Files.isExecutable(file)
@@ -92,30 +88,31 @@ record Containers(String program) {
                         .orElseThrow(
                                 () ->
                                         new MachineLost(
-                                                ("%s made this lab's containers and is gone:"
-                                                                + " install it again, since nobody"
-                                                                + " else can remove them")
+                                                ("%s created this lab's containers but is missing: install it again, since only it can remove them")
                                                         .formatted(program)));
     }
 
-    /** A command of these words. */
+    /**
+ * Builds a command with these arguments.
+ */
     Command command(List<String> words) {
         var all = new ArrayList<>(List.of(program));
         all.addAll(words);
         return Command.of(all);
     }
 
-    /** Runs it, whatever becomes of it. */
+    /**
+ * Runs the program without checking its exit code.
+ */
     Output run(String... words) {
         return SHELL.run(command(List.of(words)));
     }
 
     /**
-     * Runs it.
-     *
-     * @return what it said
-     * @throws CommandFailed when it fails
-     */
+ * Runs the program.
+ * @return its stdout
+ * @throws CommandFailed if it fails
+ */
     String expect(List<String> words, String... more) {
         var all = new ArrayList<>(words);
         all.addAll(List.of(more));
@@ -123,26 +120,24 @@ record Containers(String program) {
     }
 
     /**
-     * Runs what can only fail because nothing can be asked.
-     *
-     * @return what it said
-     * @throws MachineLost when it fails
-     */
+ * Runs a query that fails only if the runtime is unreachable.
+ * @return its stdout
+ * @throws MachineLost if it fails
+ */
     String ask(List<String> words) {
         var output = SHELL.run(command(words));
         if (!output.succeeded()) {
             throw new MachineLost(
-                    "%s cannot tell which containers there are: start it and try again. It says %s"
+                    "%s cannot list containers: start it and try again. Its output: %s"
                             .formatted(program, output.err().strip()));
         }
         return output.out().strip();
     }
 
     /**
-     * One field of a thing of this kind; empty when there is no such thing.
-     *
-     * @throws MachineLost when nobody can tell
-     */
+ * Inspects a container, image or network; empty if it does not exist.
+ * @throws MachineLost if the runtime is unreachable
+ */
     Optional<String> look(String kind, String name, String format) {
         var output = run(kind, "inspect", "--format", format, name);
         if (output.succeeded()) {

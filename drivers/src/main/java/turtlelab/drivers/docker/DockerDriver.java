@@ -24,12 +24,7 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.local.HostProcesses;
 
 /**
- * Nodes as containers that have the daemon as their only process: starting it starts the container,
- * killing it ends the container, and data and settings lie in the node's folder on this machine.
- * The image is made by {@code packaging/container}; nothing is fetched from a registry.
- *
- * <p>Which program has the containers, and what the lab is called there, is written in the lab's
- * folder before the first one is made; from then on no other program is asked.
+ * A driver that runs each daemon as the only process of a container, which starts and exits with it. Data and configuration are in the node's directory on the host. The image is built by {@code packaging/container}; nothing is pulled from a registry. <p>The runtime and the lab's name in it are recorded in the lab's directory before the first container is created; from then on only that runtime is used.
  */
 public final class DockerDriver implements Driver {
 
@@ -46,12 +41,16 @@ public final class DockerDriver implements Driver {
     private final HostProcesses folders;
     private final Shell here = new LocalShell(Duration.ofSeconds(10));
 
-    /** Nodes whose files live under this folder. */
+    /**
+ * Creates the driver for the lab with this state directory.
+ */
     public DockerDriver(Path state) {
         this(state, System.getenv());
     }
 
-    /** The same, with the program that this environment leads to. */
+    /**
+ * Selects the container runtime from the given environment.
+ */
     DockerDriver(Path state, Map<String, String> environment) {
         this.environment = environment;
         this.state = state.toAbsolutePath().normalize();
@@ -59,17 +58,23 @@ public final class DockerDriver implements Driver {
         this.folders = new HostProcesses(state);
     }
 
-    /** What this machine lacks, with its cure; empty when it lacks nothing. */
+    /**
+ * Returns a requirement that this host does not meet, with its fix.
+ */
     public static Optional<String> lacking(Map<String, String> environment) {
         return Containers.lacking(environment);
     }
 
-    /** Where the lab's containers are; empty when none was ever made. */
+    /**
+ * The lab's recorded runtime; empty if no container was ever created.
+ */
     private Optional<Yard> recorded() {
         return Yard.parse(register.lines(), environment);
     }
 
-    /** Where they are, or would be made. */
+    /**
+ * The recorded runtime, or else the one a new lab would use.
+ */
     private Yard yard() {
         return recorded().orElseGet(() -> Yard.of(environment, newName));
     }
@@ -89,14 +94,15 @@ public final class DockerDriver implements Driver {
                 : Set.of(Capability.KILL, Capability.PAUSE);
     }
 
-    /** This machine's nft in the container's network, which is a new one at each start. */
+    /**
+ * Runs the host's nft in the container's network namespace, which is new at each start.
+ */
     @Override
     public Optional<Shell> firewall(NodeSpec node) {
         return process(node)
                 .map(
                         it -> {
-                            // Where containers live in a virtual machine, that number is a
-                            // stranger's here.
+                            // If containers run in a VM, this PID belongs to an unrelated host process.
                             var words = "/proc/%d/cmdline".formatted(it.pid());
                             here.expect(
                                     Command.of(
@@ -156,7 +162,7 @@ public final class DockerDriver implements Driver {
         var words = new ArrayList<>(List.of("create", "--name", yard.container(node)));
         words.addAll(List.of("--label", yard.label(), "--hostname", node.name()));
         words.addAll(List.of("--network", network, "--ip", node.vm()));
-        // Z labels the folder for this container, without which SELinux keeps it out.
+        // Z relabels the directory; without it SELinux denies the container access.
         words.addAll(List.of("--volume", home + ":" + home + ":Z", "--user", user()));
         words.addAll(yard.hosting().flags(node, place(node).conf()));
         words.addAll(List.of("--stop-timeout", "10", IMAGE));
@@ -175,7 +181,9 @@ public final class DockerDriver implements Driver {
         return folders.home(node).resolve("lab.env");
     }
 
-    /** As whom labctl runs, so that what the daemon writes can be removed by it. */
+    /**
+ * The UID and GID of labctl, so that it can delete the files that the daemon writes.
+ */
     private String user() {
         var ask = Command.of("/bin/sh", "-c", "echo \"$(id -u):$(id -g)\"");
         return here.expect(ask).strip();
@@ -196,7 +204,9 @@ public final class DockerDriver implements Driver {
         return new ContainerShell(yard.containers(), yard.container(node));
     }
 
-    /** The container knows its command, and reads its environment from the node's folder. */
+    /**
+ * The container has a fixed command, and reads its environment from the node's directory.
+ */
     @Override
     public void launch(NodeSpec node, Command daemon) {
         here.write(environment(node), daemon.environmentLines());
@@ -205,7 +215,9 @@ public final class DockerDriver implements Driver {
         yard.containers().expect(List.of("start", yard.container(node)));
     }
 
-    /** Containers do not know where a folder was moved to; a copied one has none yet. */
+    /**
+ * Recreates the container of a moved lab, whose mount is stale, or creates one for a copied lab.
+ */
     private synchronized void settleIn(NodeSpec node) {
         var yard = yard();
         if (!yard.hasAt(node, folders.home(node))) {
@@ -224,14 +236,18 @@ public final class DockerDriver implements Driver {
                 .map(it -> new NodeProcess(it.pid(), it.paused(), resident(it.pid())));
     }
 
-    /** Its memory, where containers are processes of this very machine; else 0. */
+    /**
+ * The RSS in bytes if containers are processes of this host; otherwise 0.
+ */
     private long resident(long pid) {
         var look = here.run(Command.of("grep", "VmRSS:", "/proc/%d/status".formatted(pid)));
         var kilobytes = look.out().replaceAll("[^0-9]", "");
         return kilobytes.isEmpty() ? 0 : Long.parseLong(kilobytes) * KIB;
     }
 
-    /** The daemon, from {@code RUNNING PAUSED PID}. */
+    /**
+ * Parses {@code RUNNING PAUSED PID}.
+ */
     static Optional<NodeProcess> parse(String look) {
         var words = look.split(" ", -1);
         boolean paused = words[1].equals("true");
@@ -240,7 +256,9 @@ public final class DockerDriver implements Driver {
                 : Optional.empty();
     }
 
-    /** Pausing freezes the container: a daemon that is its first process may ignore SIGSTOP. */
+    /**
+ * Pausing freezes the container: a daemon that is PID 1 may ignore SIGSTOP.
+ */
     @Override
     public Output signal(NodeSpec node, NodeProcess daemon, String signal) {
         var yard = yard();
@@ -249,12 +267,12 @@ public final class DockerDriver implements Driver {
         return switch (signal) {
             case "STOP" -> containers.run("pause", container);
             case "CONT" ->
-                    daemon.paused() // else docker and podman call it an error
+                    daemon.paused() // unpausing a running container is an error
                             ? containers.run("unpause", container)
                             : new Output(0, "", "");
             default -> {
                 var killed = containers.run("kill", "--signal", signal, container);
-                if (daemon.paused()) { // what is frozen hears nothing
+                if (daemon.paused()) { // a frozen process does not handle signals
                     containers.run("unpause", container);
                 }
                 yield killed;
@@ -270,7 +288,7 @@ public final class DockerDriver implements Driver {
         }
         var yard = yard();
         words.add(yard.container(node));
-        // What the daemon writes to stderr is its log.
+        // The daemon logs to stderr.
         var shown = yard.containers().command(words).shown();
         return Command.of("/bin/sh", "-c", "exec " + shown + " 2>&1");
     }

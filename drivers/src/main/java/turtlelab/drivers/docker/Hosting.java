@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
 
-/** How containers stand to this machine: whether it reaches them, and who owns their files. */
+/**
+ * The way containers are hosted, which determines how they are reached and who owns their files.
+ */
 enum Hosting {
     /** This machine is on their network. */
     DIRECT,
@@ -22,7 +24,9 @@ enum Hosting {
     private static final Pattern CLIENT_PORT =
             Pattern.compile("ETCD_LISTEN_CLIENT_URLS=\"?\\w+://[^:]+:([0-9]+)");
 
-    /** As it is for the containers that this program makes now. */
+    /**
+ * Detects the mode of the containers that this program would create.
+ */
     static Hosting of(Containers containers) {
         var said = containers.run("info", "--format", "{{.Host.Security.Rootless}}");
         if (said.out().strip().equals("true")) {
@@ -45,12 +49,16 @@ enum Hosting {
         return this == DIRECT ? node.vm() : node.local();
     }
 
-    /** Whether a container can be made yet: the port to publish stands in the node's settings. */
+    /**
+ * Whether a container can be created yet: the port to publish is in the node's configuration.
+ */
     boolean canMake(Path settings) {
         return this == DIRECT || Files.exists(settings);
     }
 
-    /** What it adds to the making of a container. */
+    /**
+ * The additional flags for {@code create}.
+ */
     List<String> flags(NodeSpec node, Path settings) {
         return switch (this) {
             case DIRECT -> List.of();

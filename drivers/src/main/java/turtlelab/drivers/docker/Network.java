@@ -5,10 +5,8 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * The network that containers share: the 256 addresses around those of the nodes. It has the lab's
- * label, and one that tells where the lab was raised; another lab's is left alone.
- *
- * @param prefix the first three numbers of its addresses with their dots
+ * The /24 network of a lab's containers. It is labelled with the lab's name and directory; another lab's network is left alone.
+ * @param prefix the first three octets, each followed by a dot
  */
 record Network(String prefix) {
 
@@ -45,7 +43,9 @@ record Network(String prefix) {
                         .formatted(node.name(), node.vm(), what));
     }
 
-    /** {@code etcdnet}; on other addresses than those of {@code labs/etcdnet.yaml} numbered. */
+    /**
+ * {@code etcdnet}, with the prefix appended if it differs from {@code labs/etcdnet.yaml}.
+ */
     String name() {
         return prefix.equals("10.10.10.")
                 ? "etcdnet"
@@ -53,11 +53,10 @@ record Network(String prefix) {
     }
 
     /**
-     * Makes the network if it is not there.
-     *
-     * @param folder where the lab is raised
-     * @throws LabFailure when there is one of that name that is not the lab's
-     */
+ * Creates the network unless it exists.
+ * @param folder the lab's state directory
+ * @throws LabFailure if a network of that name does not belong to this lab
+ */
     void make(Yard yard, String folder) {
         var containers = yard.containers();
         var owner = containers.look("network", name(), OWNER);
@@ -72,8 +71,8 @@ record Network(String prefix) {
     private LabFailure taken(Containers containers, String owner) {
         var whose =
                 owner.isEmpty()
-                        ? "somebody else"
-                        : "the lab that was raised in " + owner.substring(owner.indexOf(' ') + 1);
+                        ? "another owner"
+                        : "the lab that was created in " + owner.substring(owner.indexOf(' ') + 1);
         return new LabFailure(
                 LabFailure.Kind.REFUSED,
                 "there is a network %s already, of %s: take that lab down, or `%s network rm %1$s`"

@@ -10,33 +10,33 @@ import turtlelab.drivers.api.MachineLost;
 import turtlelab.drivers.api.NodeSpec;
 
 /**
- * Where a lab's containers are: at docker or at podman, under the lab's own name there. They and
- * their network have that name as a label, by which they are known even when labctl was killed
- * between making and using them.
- *
- * @param view as whom, and at which machine, the program looks
+ * The docker or podman runtime of a lab, and the lab's name in it. Containers and their network have that name as a label, so they are found even if labctl was killed right after creating them.
+ * @param view the user and the connection settings that the CLI uses
  */
 record Yard(Containers containers, String lab, String view, Hosting hosting) {
 
     private static final String LABEL = "turtlelab";
     private static final String SOURCE = "{{range .Mounts}}{{.Source}}{{end}}";
 
-    /** What leads docker and podman to other containers than those of this machine and user. */
+    /**
+ * Variables that point docker or podman at another host or user.
+ */
     private static final List<String> ELSEWHERE =
             List.of("DOCKER_HOST", "DOCKER_CONTEXT", "CONTAINER_HOST", "CONTAINER_CONNECTION");
 
-    /** Where a lab of this name would have them now. */
+    /**
+ * The runtime that a new lab of this name would use.
+ */
     static Yard of(Map<String, String> environment, String lab) {
         var containers = Containers.in(environment);
         return new Yard(containers, lab, view(environment), Hosting.of(containers));
     }
 
     /**
-     * Where a lab has them, by its register.
-     *
-     * @return empty when nothing was made
-     * @throws MachineLost when the program is gone that made them
-     */
+ * Parses a lab's resource file.
+ * @return empty if nothing was created
+ * @throws MachineLost if the program that created the containers is missing
+ */
     static Optional<Yard> parse(List<String> register, Map<String, String> environment) {
         if (register.isEmpty()) {
             return Optional.empty();
@@ -46,7 +46,9 @@ record Yard(Containers containers, String lab, String view, Hosting hosting) {
         return Optional.of(new Yard(containers, register.get(0), register.get(2), hosting));
     }
 
-    /** The lines of the lab's register. */
+    /**
+ * The lines of the lab's resource file.
+ */
     List<String> lines() {
         return List.of(lab, containers.program(), view, hosting.name());
     }
@@ -73,27 +75,27 @@ record Yard(Containers containers, String lab, String view, Hosting hosting) {
         return containers.look("container", container(node), "{{.Name}}").isPresent();
     }
 
-    /** Whether it has one that looks for its files in this folder. */
+    /**
+ * Whether the node has a container that mounts this directory.
+ */
     boolean hasAt(NodeSpec node, Path home) {
         return containers
                 .look("container", container(node), SOURCE)
-                .filter(it -> it.endsWith(home.toString())) // Macs put their own path before it
+                .filter(it -> it.endsWith(home.toString())) // macOS prefixes the path
                 .isPresent();
     }
 
     /**
-     * Removes these nodes' containers; the last one takes the network with it.
-     *
-     * @return whether nothing of the lab is left
-     * @throws MachineLost when the program cannot tell what is left
-     */
+ * Removes these nodes' containers, and the network after the last one.
+ * @return whether nothing of the lab is left
+ * @throws MachineLost if the remaining containers cannot be listed
+ */
     boolean remove(List<NodeSpec> nodes, Map<String, String> environment) {
         var there = all("ps", "--all", "{{.Names}}");
         var networks = all("network", "ls", "{{.Name}}");
         if (there.isEmpty() && networks.isEmpty() && !view.equals(view(environment))) {
             throw new MachineLost(
-                    ("%s shows nothing of this lab to %s, but it was raised by %s: take it down"
-                                    + " as it was raised")
+                    ("%s shows nothing of this lab to %s, but it was created by %s: take it down with the same user and settings")
                             .formatted(containers.program(), view(environment), view));
         }
         var ours = nodes.stream().map(this::container).filter(there::contains).toList();

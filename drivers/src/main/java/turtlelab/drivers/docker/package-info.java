@@ -1,4 +1,6 @@
-/** Nodes as containers of docker or podman, each with an address and a data folder of its own. */
+/**
+ * The driver for docker and podman containers, each with its own address and data directory.
+ */
 @NullMarked
 package turtlelab.drivers.docker;
 

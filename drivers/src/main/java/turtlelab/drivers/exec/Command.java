@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command to run: its words, what it finds in its environment beside what is there already, and
- * the folder it starts in ({@code null}: where labctl runs).
+ * A command to run: its program and arguments, additional environment variables, and working directory ({@code null} for labctl's own).
  */
 public record Command(List<String> words, Map<String, String> environment, @Nullable Path folder) {
 
@@ -18,7 +17,7 @@ public record Command(List<String> words, Map<String, String> environment, @Null
 
     public Command {
         if (words.isEmpty()) {
-            throw new IllegalArgumentException("a command needs at least one word");
+            throw new IllegalArgumentException("a command must not be empty");
         }
         words = List.copyOf(words);
         environment = Map.copyOf(environment);
@@ -42,13 +41,17 @@ public record Command(List<String> words, Map<String, String> environment, @Null
         return new Command(words, environment, start);
     }
 
-    /** Its environment, a line {@code NAME=VALUE} for each variable, in the order of names. */
+    /**
+ * The environment as {@code NAME=VALUE} lines, sorted by name.
+ */
     public String environmentLines() {
         return new TreeMap<>(environment)
                 .entrySet().stream().map(it -> it + "\n").collect(Collectors.joining());
     }
 
-    /** The command as one can paste it into a shell. */
+    /**
+ * The command line, quoted for a shell.
+ */
     public String shown() {
         return words.stream().map(Command::quoted).collect(Collectors.joining(" "));
     }

@@ -1,6 +1,8 @@
 package turtlelab.drivers.exec;
 
-/** A command ended badly; carries the command, ready to paste, and what it said. */
+/**
+ * Thrown when a command fails. The message has the quoted command line and its output.
+ */
 public final class CommandFailed extends LabFailure {
 
     private static final long serialVersionUID = 1;

@@ -5,9 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What Ctrl-C means while it is open: the user is told a line, and the program ends with exit code
- * 130, at once or when its work is in order. A second Ctrl-C ends it at once, whatever is left.
- * SIGTERM, which Java cannot tell apart, does the same with exit code 143.
+ * A Ctrl-C handler that is active until closed. It notifies the user, and the program exits with code 130, immediately or after cleanup. A second Ctrl-C exits immediately. SIGTERM, which Java cannot distinguish, does the same with exit code 143.
  */
 public final class CtrlC implements AutoCloseable {
 
@@ -22,12 +20,16 @@ public final class CtrlC implements AutoCloseable {
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
-    /** The program ends in the middle of its work. */
+    /**
+ * On Ctrl-C, exits without waiting for the current work.
+ */
     public static CtrlC endsAtOnce(Runnable told) {
         return new CtrlC(new CountDownLatch(1), told);
     }
 
-    /** The calling thread is interrupted, and the program ends when that has closed this. */
+    /**
+ * On Ctrl-C, interrupts the calling thread and exits once it has closed this handler.
+ */
     public static CtrlC interruptsThisThread(Runnable told) {
         var worker = Thread.currentThread();
         var inOrder = new CountDownLatch(1);
@@ -49,13 +51,15 @@ public final class CtrlC implements AutoCloseable {
         }
     }
 
-    /** Everything is in order; Ctrl-C ends the program as usual. */
+    /**
+ * Marks cleanup as complete and restores the default Ctrl-C behaviour.
+ */
     @Override
     public void close() {
         inOrder.countDown();
         try {
             Runtime.getRuntime().removeShutdownHook(hook);
-        } catch (IllegalStateException _) { // the program is ending, which is why we are here
+        } catch (IllegalStateException _) { // shutdown is already in progress
             return;
         }
     }

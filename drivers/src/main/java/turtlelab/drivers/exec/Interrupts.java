@@ -7,7 +7,9 @@ import java.lang.foreign.FunctionDescriptor;
 import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
 
-/** What the kernel does with this process at Ctrl-C; Java itself hears only the first one. */
+/**
+ * Native control of how this process handles SIGINT; Java reacts only to the first one.
+ */
 final class Interrupts {
 
     private static final int SIGINT = 2;
@@ -15,8 +17,10 @@ final class Interrupts {
 
     private Interrupts() {}
 
-    /** From now on the kernel ends the process, without asking it: {@code signal(2)}. */
-    @SuppressWarnings("restricted") // labctl runs with native access; a signal changes its meaning
+    /**
+ * Restores the default action with {@code signal(2)}: the next SIGINT terminates the process.
+ */
+    @SuppressWarnings("restricted") // labctl runs with native access; this resets a signal handler
     static void endThisProcess() {
         var linker = Linker.nativeLinker();
         try {

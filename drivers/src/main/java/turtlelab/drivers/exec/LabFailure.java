@@ -1,26 +1,35 @@
 package turtlelab.drivers.exec;
 
 /**
- * Something labctl could not or would not do. The message tells the user what happened and what
- * cures it; the kind decides labctl's exit code.
+ * Thrown when a labctl operation fails or is refused. The message states the problem and the fix; the kind determines labctl's exit code.
  */
 public class LabFailure extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    /** Why it failed, as far as a script wants to know. */
+    /**
+ * The failure category, which scripts see as the exit code.
+ */
     public enum Kind {
         /** Wrong flag, file, name or machine: exit 1. */
         CONFIGURATION,
-        /** A guard refused, since it would do harm: exit 2. */
+        /**
+ * A safety check refused the operation: exit 2.
+ */
         REFUSED,
-        /** A node or a command did not do what it should: exit 4. */
+        /**
+ * A node or a command failed: exit 4.
+ */
         UNAVAILABLE,
-        /** There is no room for another member: exit 3. */
+        /**
+ * The cluster cannot take another member: exit 3.
+ */
         FULL,
         /** The nodes run, but the cluster is not healthy: exit 5. */
         UNHEALTHY,
-        /** Somebody else was quicker; trying again may help: exit 6. */
+        /**
+ * A concurrent change won; a retry may help: exit 6.
+ */
         RACE,
     }
 

@@ -8,8 +8,7 @@ import java.io.InputStreamReader;
 import java.util.function.Consumer;
 
 /**
- * Hands on the lines of a text as they come, and keeps none. A line that does not end comes in
- * pieces: after a loss of power a log may hold any number of zeros.
+ * A reader that passes lines to a consumer as they arrive. An overlong line is split: after a power loss a log may contain any number of zero bytes.
  */
 final class Lines {
 

@@ -9,14 +9,18 @@ import java.util.function.Consumer;
 import turtlelab.join.base.Streams;
 import turtlelab.join.text.WholeFile;
 
-/** Runs commands on this very machine. Safe for use by many threads. */
+/**
+ * A thread-safe shell that runs commands on this host.
+ */
 public final class LocalShell implements Shell {
 
     private static final Path NOTHING = Path.of("/dev/null");
 
     private final Duration limit;
 
-    /** A shell whose {@link #run} waits at most this long for a command to end. */
+    /**
+ * Creates a shell whose {@link #run} has this timeout.
+ */
     public LocalShell(Duration limit) {
         this.limit = limit;
     }

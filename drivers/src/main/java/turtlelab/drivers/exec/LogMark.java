@@ -10,17 +10,23 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Where a log ended before a daemon was started: what stands before it tells of an earlier run. */
+/**
+ * The size of a log before a daemon was started; earlier content is from a previous run.
+ */
 public record LogMark(Path log, long bytes) {
 
-    /** The end of this log as it is now; a log that is no file here has no earlier part. */
+    /**
+ * The log's current end; 0 if the log is not a local file.
+ */
     public static LogMark atEndOf(Path log) {
         return new LogMark(log, log.toFile().length());
     }
 
-    /** Those of the log's last lines that were written behind the mark. */
+    /**
+ * Filters the log's last lines to those written after this offset.
+ */
     public List<String> behind(List<String> last) {
-        if (bytes == 0 || log.toFile().length() < bytes) { // or it was begun anew
+        if (bytes == 0 || log.toFile().length() < bytes) { // or the log was truncated
             return last;
         }
         try (var in = Files.newInputStream(log)) {

@@ -1,6 +1,8 @@
 package turtlelab.drivers.exec;
 
-/** What a finished command left: its exit code and what it wrote to stdout and stderr. */
+/**
+ * The exit code, stdout and stderr of a finished command.
+ */
 public record Output(int exitCode, String out, String err) {
 
     public boolean succeeded() {

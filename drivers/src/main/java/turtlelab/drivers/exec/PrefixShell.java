@@ -7,8 +7,7 @@ import java.util.function.Consumer;
 import turtlelab.join.base.Streams;
 
 /**
- * A shell that begins every command with the same words, such as those that lead into a namespace.
- * Files are written as the shell below writes them.
+ * A shell that prefixes every command, for example to enter a namespace. File writes go to the underlying shell unchanged.
  */
 public record PrefixShell(Shell shell, List<String> prefix) implements Shell {
 

@@ -11,17 +11,20 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 
 /**
- * Reads what a process writes, on threads of its own. When one of them fails, the process is ended,
- * so that nobody waits for it, and whoever asks for the text is told why.
+ * A reader of a process's output on background threads. If reading fails, the process is killed so that no caller blocks on it, and {@link #text} throws the cause.
  */
 record Reading(Command command, Process process) {
 
-    /** More is for {@link #lines}. */
+    /**
+ * Use {@link #lines} for larger output.
+ */
     static final int MOST_KEPT_MIB = 16;
 
     private static final int MOST_KEPT = MOST_KEPT_MIB << 20;
 
-    /** All of it, which must not be much. */
+    /**
+ * Reads the whole stream, up to the size limit.
+ */
     CompletableFuture<String> whole(InputStream from) {
         return aside(
                 () -> {
@@ -34,7 +37,9 @@ record Reading(Command command, Process process) {
                 });
     }
 
-    /** Hands on each line as it comes; the text is empty. */
+    /**
+ * Passes on each line as it arrives; the result is empty.
+ */
     CompletableFuture<String> lines(InputStream from, Consumer<String> line) {
         return aside(
                 () -> {
@@ -43,7 +48,9 @@ record Reading(Command command, Process process) {
                 });
     }
 
-    /** Copies all of it; the text is empty. */
+    /**
+ * Copies the whole stream; the result is empty.
+ */
     CompletableFuture<String> copy(InputStream from, OutputStream to) {
         return aside(
                 () -> {
@@ -53,7 +60,9 @@ record Reading(Command command, Process process) {
                 });
     }
 
-    /** Waits for a text. */
+    /**
+ * Waits for a result.
+ */
     String text(CompletableFuture<String> text) {
         try {
             return text.join();
@@ -61,7 +70,7 @@ record Reading(Command command, Process process) {
             throw e.getCause() instanceof LabFailure known
                     ? known
                     : new CommandFailed(
-                            command, "nobody could read what it wrote: " + e.getCause());
+                            command, "cannot read its output: " + e.getCause());
         }
     }
 
@@ -71,12 +80,14 @@ record Reading(Command command, Process process) {
         return result;
     }
 
-    /** Errors too: nobody else would hear of them. */
+    /**
+ * Catches errors too, which would otherwise be lost.
+ */
     private void complete(CompletableFuture<String> result, Work work) {
         try {
             result.complete(work.read());
         } catch (IOException | UncheckedIOException _) {
-            // The command was ended, or who reads on has gone: the rest does not matter.
+            // The command was killed or the consumer is gone: discard the rest.
             result.complete("");
             process.destroyForcibly();
         } catch (RuntimeException | Error e) {
@@ -85,7 +96,9 @@ record Reading(Command command, Process process) {
         }
     }
 
-    /** Something that ends in a text. */
+    /**
+ * A read that produces a string.
+ */
     private interface Work {
         String read() throws IOException;
     }

@@ -4,31 +4,27 @@ import java.nio.file.Path;
 import java.util.function.Consumer;
 import turtlelab.join.base.Streams;
 
-/** Runs commands on one machine. */
+/**
+ * An executor of commands on one machine.
+ */
 public interface Shell {
 
     /**
-     * Runs the command to its end, with nothing to read.
-     *
-     * @throws CommandFailed when it cannot be started, does not end in time, or writes more than is
-     *     good to keep
-     */
+ * Runs the command to completion with empty stdin.
+ * @throws CommandFailed if it cannot be started, times out, or exceeds the output limit
+ */
     Output run(Command command);
 
     /**
-     * Runs the command to its end, however long that takes, and hands on each line it writes to
-     * stdout as it comes: for what may be more than fits into memory.
-     *
-     * @return its exit code and what it wrote to stderr
-     */
+ * Runs the command without a timeout and passes on each stdout line as it arrives. Use it for output that may not fit in memory.
+ * @return its exit code and stderr
+ */
     Output stream(Command command, Consumer<String> line) throws InterruptedException;
 
     /**
-     * Runs the command and hands on each line it writes, until it ends or the thread is
-     * interrupted.
-     *
-     * @return its exit code
-     */
+ * Runs the command and passes on each output line until it exits or the thread is interrupted.
+ * @return its exit code
+ */
     int follow(Command command, Consumer<String> line) throws InterruptedException;
 
     /**
@@ -38,7 +34,9 @@ public interface Shell {
      */
     int attach(Command command, Streams streams) throws InterruptedException;
 
-    /** Writes a file as a whole: a reader sees the old text or the new one. */
+    /**
+ * Writes a file atomically: a reader sees the old content or the new.
+ */
     void write(Path file, String text);
 
     /**

@@ -8,16 +8,17 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Comparator;
 
-/** A folder with everything in it. */
+/**
+ * Recursive deletion of a directory.
+ */
 public final class Tree {
     private static final int TRIES = 5;
 
     private Tree() {}
 
     /**
-     * Removes it, links themselves and not what they lead to; nothing happens when it is not there.
-     * Somebody else may still make and remove files in it, as a view does while its lab goes down.
-     */
+ * Deletes the directory if it exists, without following links. Tolerates concurrent changes, such as those a view makes while its lab is removed.
+ */
     public static void remove(Path folder) {
         for (int tries = 1; Files.exists(folder); tries++) {
             try {

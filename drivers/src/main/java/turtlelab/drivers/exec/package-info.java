@@ -1,4 +1,6 @@
-/** Runs commands on the machines of a lab, and says what went wrong there. */
+/**
+ * Command execution on a lab's machines, and the exceptions that report failures.
+ */
 @NullMarked
 package turtlelab.drivers.exec;
 

@@ -21,8 +21,7 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 
 /**
- * A daemon of this machine, recorded in its folder. It leads a session of its own, so that neither
- * Ctrl-C nor the end of labctl's terminal reaches it, and holds none of labctl's streams.
+ * A daemon on this host, recorded in a PID file in its directory. It leads its own session, so neither Ctrl-C nor closing labctl's terminal affects it, and it inherits none of labctl's streams.
  */
 public final class Detached {
 
@@ -37,19 +36,18 @@ public final class Detached {
     private final ProcessTable processes = new ProcessTable(Path.of("/proc"));
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
 
-    /** The one that lives, or will, in this folder. */
+    /**
+ * Refers to the daemon of this directory, whether or not it is running.
+ */
     public Detached(Path home, Path log) {
         this.home = home;
         this.log = log;
     }
 
     /**
-     * Starts the daemon. Two runs of labctl at once launch one daemon, not two: the later one finds
-     * it alive.
-     *
-     * @param prefix words of a program that becomes the daemon, such as {@code nsenter}; may be
-     *     empty
-     */
+ * Starts the daemon. A file lock makes concurrent labctl processes launch only one.
+ * @param prefix a command that execs the daemon, such as {@code nsenter}; may be empty
+ */
     public void launch(List<String> prefix, Command daemon) {
         try (var file = FileChannel.open(home.resolve("launching"), CREATE, WRITE);
                 var _ = file.lock()) {
@@ -80,7 +78,9 @@ public final class Detached {
         }
     }
 
-    /** The daemon, if it lives. In a copied folder the record is of another lab's. */
+    /**
+ * The daemon, if running. The PID file in a copied directory belongs to another lab.
+ */
     public Optional<NodeProcess> process() {
         var record = pidFile();
         return record.process()
@@ -95,7 +95,9 @@ public final class Detached {
         return words;
     }
 
-    /** The best way that this machine has to take a program away from our terminal. */
+    /**
+ * The best available command prefix for detaching a program from our terminal.
+ */
     private static List<String> ownSession() {
         return Stream.of(List.of("setsid"), SETSID_IN_PERL, List.of("nohup"))
                 .filter(way -> Tools.lacking(System.getenv(), way.getFirst()).isEmpty())
@@ -103,7 +105,9 @@ public final class Detached {
                 .orElse(List.of());
     }
 
-    /** Settings of the caller's shell that would change what the daemon does. */
+    /**
+ * Whether this variable of the caller's shell would change the daemon's behaviour.
+ */
     private static boolean isOurs(String variable) {
         return variable.startsWith("ETCD_") || variable.startsWith("LAB_");
     }

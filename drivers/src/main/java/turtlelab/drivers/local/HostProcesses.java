@@ -10,19 +10,22 @@ import turtlelab.drivers.api.Place;
 import turtlelab.drivers.exec.Tree;
 
 /**
- * Daemons that are processes of this machine, with their files in a folder of the node's name under
- * the lab's state folder.
+ * The file layout for daemons on this host: one directory per node in the lab's state directory.
  */
 public final class HostProcesses {
 
     private final Path state;
 
-    /** Daemons whose files live under this folder. */
+    /**
+ * Uses the given state directory.
+ */
     public HostProcesses(Path state) {
         this.state = state.toAbsolutePath().normalize();
     }
 
-    /** A node's place with its files in its folder. */
+    /**
+ * The node's location, with all files in its directory.
+ */
     public Place place(NodeSpec node, String address, List<String> alsoListensOn) {
         var home = home(node);
         return new Place(
@@ -43,7 +46,9 @@ public final class HostProcesses {
         return home(node).resolve(node.name() + ".log");
     }
 
-    /** Makes the node's folder. */
+    /**
+ * Creates the node's directory.
+ */
     public void create(NodeSpec node) {
         try {
             Files.createDirectories(home(node));
@@ -57,7 +62,9 @@ public final class HostProcesses {
         Tree.remove(home(node));
     }
 
-    /** The node's daemon, whether it lives or not. */
+    /**
+ * The node's daemon, whether or not it is running.
+ */
     public Detached daemon(NodeSpec node) {
         return new Detached(home(node), log(node));
     }

@@ -16,8 +16,7 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 
 /**
- * Nodes as plain processes on this machine, each on a loopback address of its own with the standard
- * ports. Needs no rights and no tools.
+ * A driver that runs nodes as plain processes, each on its own loopback address with the standard ports. Needs no privileges and no tools.
  */
 public final class LocalDriver implements Driver {
 
@@ -26,7 +25,9 @@ public final class LocalDriver implements Driver {
     private final HostProcesses processes;
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
 
-    /** Nodes whose files live under this folder. */
+    /**
+ * Creates the driver for the lab with this state directory.
+ */
     public LocalDriver(Path state) {
         this.processes = new HostProcesses(state);
     }
@@ -41,7 +42,9 @@ public final class LocalDriver implements Driver {
         return Set.of(Capability.KILL, Capability.PAUSE, Capability.RELAY);
     }
 
-    /** It listens on no "localhost": that name with the standard port can belong to one only. */
+    /**
+ * Omits "localhost": only one node could bind it with the standard port.
+ */
     @Override
     public Place place(NodeSpec node) {
         return processes.place(node, node.local(), List.of());

@@ -10,30 +10,36 @@ import java.util.Optional;
 import turtlelab.drivers.api.NodeProcess;
 
 /**
- * The record of which process is ours. The process-to-be writes its own line of {@code
- * /proc/PID/stat} before it becomes what it is to be, so that there is no moment at which it runs
- * and is not recorded, even if labctl dies just then.
+ * A file that identifies a process we launched. The child writes its own {@code /proc/PID/stat} line before it execs the command, so it never runs unrecorded, even if labctl dies at that moment.
  */
 public record PidFile(Path path) {
 
     private static final ProcessTable PROCESSES = new ProcessTable(Path.of("/proc"));
 
-    /** Words of a record that was made from outside. */
+    /**
+ * The number of fields in a record written by the parent.
+ */
     private static final int NUMBERED = 23;
 
-    /** A shell script that records its own process in $0, then becomes the command "$@". */
+    /**
+ * A shell script that records its own process in $0, then execs "$@".
+ */
     private static final String RECORD_AND_BECOME =
             "{ [ -e /proc/$$/stat ] && cat /proc/$$/stat >\"$0.own\" && mv \"$0.own\" \"$0\"; }"
                     + " 2>/dev/null; exec \"$@\"";
 
-    /** The words of a command that records itself here, then becomes the command of these words. */
+    /**
+ * Wraps a command so that it records itself in this file before it runs.
+ */
     public List<String> recorded(List<String> words) {
         var all = new ArrayList<>(List.of("/bin/sh", "-c", RECORD_AND_BECOME, path.toString()));
         all.addAll(words);
         return all;
     }
 
-    /** The recorded process, if it lives, and only if no other has got its number since. */
+    /**
+ * The recorded process, if it is running and its PID has not been reused.
+ */
     public Optional<NodeProcess> process() {
         try {
             return ProcessIdentity.parse(Files.readString(path))
@@ -44,7 +50,9 @@ public record PidFile(Path path) {
         }
     }
 
-    /** Removes the record. */
+    /**
+ * Deletes the file.
+ */
     public void forget() {
         try {
             Files.deleteIfExists(path);
@@ -54,9 +62,8 @@ public record PidFile(Path path) {
     }
 
     /**
-     * The same record, made from outside: at once, and where there is no {@code /proc}. It has the
-     * number of its folder behind it, which a copy of the folder does not have.
-     */
+ * Formats the record that the parent writes, which is available immediately and needs no {@code /proc}. It ends with the directory's inode number, which differs in a copy.
+ */
     static String of(ProcessIdentity process, Path folder) throws IOException {
         var unused = " 0".repeat(18);
         return "%d (daemon) S%s %d %s%n"
@@ -67,13 +74,15 @@ public record PidFile(Path path) {
         return String.valueOf(Files.getAttribute(folder, "unix:ino"));
     }
 
-    /** Whether the record tells that it was made in another folder than the one it is in. */
+    /**
+ * Whether the record was written in a different directory.
+ */
     boolean isCopied() {
         try {
             var words = Files.readString(path).strip().split(" ", -1);
             return words.length == NUMBERED
                     && !words[NUMBERED - 1].equals(number(path.resolveSibling(".")));
-        } catch (IOException _) { // it went while we looked
+        } catch (IOException _) { // deleted concurrently
             return false;
         }
     }

@@ -3,25 +3,21 @@ package turtlelab.drivers.local;
 import java.util.Optional;
 
 /**
- * Which process exactly: a pid alone may be given to a stranger after our process has ended, a pid
- * with its start time may not.
- *
- * @param startTicks clock ticks from the machine's boot to the process's start
+ * A PID with its start time, which identifies a process even if the PID is reused.
+ * @param startTicks clock ticks from boot to the start of the process
  */
 public record ProcessIdentity(long pid, long startTicks) {
 
     /**
-     * A line of {@code /proc/PID/stat}, as far as it matters to us.
-     *
-     * @param state of its first thread
-     * @param threads those that have not ended; a zombie counts itself
-     */
+ * The fields that we use of {@code /proc/PID/stat}.
+ * @param state of the main thread
+ * @param threads the number of live threads; a zombie counts itself
+ */
     public record Stat(ProcessIdentity identity, char state, int threads) {
 
         /**
-         * Neither gone nor a zombie that merely waits to be collected. Where only the first thread
-         * has ended, the others still hold the ports.
-         */
+ * Whether it is neither dead nor a zombie waiting to be reaped. If only the main thread has exited, the others still hold the ports.
+ */
         public boolean isAlive() {
             return switch (state) {
                 case 'Z' -> threads > 1;
@@ -37,12 +33,9 @@ public record ProcessIdentity(long pid, long startTicks) {
     }
 
     /**
-     * Reads a line of {@code /proc/PID/stat} (proc(5): field 1 pid, 3 state, 20 threads, 22 start
-     * time). The command's name, field 2, stands in parentheses and may itself hold spaces and
-     * parentheses.
-     *
-     * @return empty when the line is not of that form, such as one that was cut short
-     */
+ * Parses {@code /proc/PID/stat} (proc(5): field 1 pid, 3 state, 20 threads, 22 start time). Field 2, the command name, is in parentheses and may contain spaces and parentheses.
+ * @return empty if the line is malformed or truncated
+ */
     public static Optional<Stat> parse(String line) {
         int open = line.indexOf(" (");
         int close = line.lastIndexOf(") ");

@@ -28,12 +28,16 @@ final class ProcessTable {
         return Files.exists(proc.resolve("self/stat"));
     }
 
-    /** The process that has this pid now, whoever it is. */
+    /**
+ * The process that currently has this PID.
+ */
     Optional<Stat> look(long pid) {
         return isOfLinux() ? lookInProc(pid) : ProcessHandle.of(pid).flatMap(ProcessTable::stat);
     }
 
-    /** The process with this very identity, while it is alive. */
+    /**
+ * The process with exactly this identity, if it is alive.
+ */
     Optional<NodeProcess> find(ProcessIdentity identity) {
         return look(identity.pid())
                 .filter(stat -> stat.identity().equals(identity) && stat.isAlive())
@@ -60,16 +64,14 @@ final class ProcessTable {
     }
 
     /**
-     * Whether a process lives in this folder, wherever that is by now; a copy is another folder. A
-     * JVM works elsewhere for a moment while it starts, so its log tells as well. Yes where the
-     * system does not tell.
-     */
+ * Whether a process runs in this directory, even if it was moved; a copy does not match. A starting JVM briefly changes its working directory, so its log file is checked too. True if the OS does not expose either.
+ */
     boolean livesIn(long pid, Path folder, Path log) {
         var process = proc.resolve(String.valueOf(pid));
         try {
             return Files.isSameFile(process.resolve("cwd"), folder)
                     || (Files.exists(log) && Files.isSameFile(process.resolve("fd/1"), log));
-        } catch (IOException _) { // another user's, or no Linux
+        } catch (IOException _) { // another user's process, or not Linux
             return true;
         }
     }
@@ -77,7 +79,7 @@ final class ProcessTable {
     private Optional<Stat> lookInProc(long pid) {
         try {
             return ProcessIdentity.parse(Files.readString(proc.resolve(pid + "/stat")));
-        } catch (IOException _) { // it is not there, or went while we looked
+        } catch (IOException _) { // it does not exist, or has just exited
             return Optional.empty();
         }
     }
@@ -94,7 +96,7 @@ final class ProcessTable {
             var status = Files.readString(proc.resolve(identity.pid() + "/status"), ISO_8859_1);
             var size = RESIDENT.matcher(status);
             return size.find() ? Long.parseLong(size.group(1)) * 1024 : 0;
-        } catch (IOException _) { // it went while we read
+        } catch (IOException _) { // it has just exited
             return 0;
         }
     }

@@ -1,4 +1,6 @@
-/** Nodes as processes of this machine, and what other drivers need of such processes. */
+/**
+ * The driver for local processes, and the process management that other drivers share.
+ */
 @NullMarked
 package turtlelab.drivers.local;
 

@@ -14,20 +14,19 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.Shell;
 
 /**
- * A driver whose nodes are machines that carry the daemon: reached over OpenSSH, at the addresses
- * that the lab's file has for machines, with the daemon as a {@link Unit}. What kind of machine it
- * is, how it is made and how one gets to it is left to the driver.
+ * A driver whose nodes are machines with the daemon installed as a {@link Unit}, reached over OpenSSH, with the {@code vm} addresses of the lab file. Implementations create the machines and supply the SSH command.
  */
 public interface MachineDriver extends Driver {
 
-    /** The daemon in its machines. */
+    /**
+ * The daemon's systemd unit.
+ */
     Unit unit();
 
     /**
-     * The words of an {@code ssh} command up to its host, and to what follows it.
-     *
-     * @throws turtlelab.drivers.api.MachineLost when there is no such machine
-     */
+ * The {@code ssh} command line up to the remote command.
+ * @throws turtlelab.drivers.api.MachineLost if there is no such machine
+ */
     List<String> access(NodeSpec node);
 
     @Override
@@ -65,13 +64,17 @@ public interface MachineDriver extends Driver {
         return Unit.process(shell(node));
     }
 
-    /** In one command: each costs the machine what its daemon may need to start. */
+    /**
+ * Uses a single SSH command: each takes resources that a starting daemon may need.
+ */
     @Override
     default Standing standing(NodeSpec node) {
         return Unit.standing(shell(node));
     }
 
-    /** As long as a machine has to answer over OpenSSH: some are emulated. */
+    /**
+ * The same as the SSH connect timeout: some machines are emulated.
+ */
     @Override
     default Duration patience() {
         return Duration.ofSeconds(15);

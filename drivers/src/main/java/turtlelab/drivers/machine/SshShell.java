@@ -19,10 +19,8 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.join.base.Streams;
 
 /**
- * Commands on a virtual machine, as root, over OpenSSH. A machine that does not answer within some
- * seconds is {@link MachineLost}.
- *
- * @param access the words of an {@code ssh} command up to its host
+ * A shell that runs commands as root on a virtual machine over OpenSSH. Throws {@link MachineLost} if the machine does not respond within seconds.
+ * @param access the {@code ssh} command line up to the remote command
  */
 public record SshShell(String machine, Supplier<List<String>> access) implements Shell {
 
@@ -79,14 +77,18 @@ public record SshShell(String machine, Supplier<List<String>> access) implements
         }
     }
 
-    /** Starts the command with pipes for its input and output; the caller ends the process. */
+    /**
+ * Starts the command with piped input and output; the caller destroys the process.
+ */
     public Process open(Command command) throws IOException {
         return new ProcessBuilder(remote(command).words())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
     }
 
-    /** An option of ssh that names a file. ssh splits values at blanks and expands {@code %}. */
+    /**
+ * An ssh option that names a file. ssh splits values at spaces and expands {@code %}.
+ */
     public static String pathOption(String name, Path file) {
         var escaped =
                 file.toString().replace("\\", "\\\\").replace("\"", "\\\"").replace("%", "%%");

@@ -19,16 +19,16 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.local.ProcessIdentity;
 
 /**
- * The daemon of machines that have it installed: the unit {@code turtled}, which nobody but us
- * starts.
- *
- * @param state folder of the lab, for the logs of starts
+ * The systemd unit {@code turtled} on a node's machine, which only labctl starts.
+ * @param state the lab's state directory, for start-up logs
  */
 public record Unit(Path state) {
     private static final String NAME = "turtled";
     private static final Path SETTINGS = Path.of("/etc/turtled");
 
-    /** Read by the unit at its start, before what an administrator wrote. */
+    /**
+ * Read by the unit at start-up, before the administrator's settings.
+ */
     private static final String ENVIRONMENT = "lab.env";
 
     private static final Path STAMP = SETTINGS.resolve("provisioned");
@@ -39,7 +39,9 @@ public record Unit(Path state) {
     private static final int NO_SUCH_UNIT = 5;
     private static final int NO_STAMP = 9;
 
-    /** A node's files on a machine that answers at this address. */
+    /**
+ * The location of a node on the machine with this address.
+ */
     public static Place place(String address) {
         return new Place(
                 address,
@@ -51,12 +53,9 @@ public record Unit(Path state) {
     }
 
     /**
-     * Starts it. Returns when the daemon listens, or goes on starting for longer than a minute:
-     * whether that leads to a healthy cluster is for others to see. What the start said is kept in
-     * {@code NODE.log} in the lab's state folder, and why it failed, if it did.
-     *
-     * @throws LabFailure when the unit does not start, or there is none
-     */
+ * Starts the unit. Returns when the daemon listens or after one minute, without checking cluster health. The output, including any failure, is appended to {@code NODE.log} in the lab's state directory.
+ * @throws LabFailure if the unit is missing or does not start
+ */
     public void launch(NodeSpec node, Shell shell, Command daemon) {
         var start =
                 "{ [ -d %2$s ] || mkdir %2$s; } && printf %%s %4$s >%2$s/%3$s || exit;"
@@ -94,7 +93,9 @@ public record Unit(Path state) {
         }
     }
 
-    /** Removes what the starts of a node said. */
+    /**
+ * Deletes a node's start-up log.
+ */
     public void forgetLog(NodeSpec node) {
         try {
             Files.deleteIfExists(startLog(node));
@@ -107,23 +108,29 @@ public record Unit(Path state) {
         return state.resolve(node.name() + ".log");
     }
 
-    /** The daemon, if it lives. */
+    /**
+ * The daemon, if running.
+ */
     public static Optional<NodeProcess> process(Shell shell) {
         return parse(shell.run(Command.of("/bin/sh", "-c", LOOK)).out());
     }
 
-    /** Whether the machine is provisioned, and has a daemon that lives. */
+    /**
+ * Whether the machine is provisioned and its daemon is running.
+ */
     static Standing standing(Shell shell) {
         var look = "[ -e %s ] || exit %d; %s".formatted(STAMP, NO_STAMP, LOOK);
         var output = shell.run(Command.of("/bin/sh", "-c", look));
         return new Standing(output.exitCode() != NO_STAMP, parse(output.out()));
     }
 
-    /** The daemon, from its line of {@code /proc/PID/stat} and that of its memory. */
+    /**
+ * Parses the daemon's {@code /proc/PID/stat} line and its VmRSS line.
+ */
     public static Optional<NodeProcess> parse(String look) {
         var lines = look.lines().toList();
         if (lines.size() != 2) {
-            return Optional.empty(); // MainPID is 0, or it went while we looked
+            return Optional.empty(); // MainPID is 0, or the process has just exited
         }
         long resident = Long.parseLong(lines.get(1).replaceAll("[^0-9]", "")) * 1024;
         return ProcessIdentity.parse(lines.getFirst())

@@ -1,4 +1,6 @@
-/** What all machines with the daemon installed have in common: OpenSSH, and a systemd unit. */
+/**
+ * Code shared by drivers whose machines have the daemon installed: OpenSSH and systemd.
+ */
 @NullMarked
 package turtlelab.drivers.machine;
 

@@ -15,7 +15,9 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
-/** Makes a socket in another network namespace, to which it belongs for good. */
+/**
+ * A factory for sockets in another network namespace, where they stay for their lifetime.
+ */
 final class Inside {
 
     private static final int CLONE_NEWNET = 0x40000000;
@@ -23,7 +25,9 @@ final class Inside {
 
     private Inside() {}
 
-    /** A thread of its own goes there by {@code setns(2)}, and never comes back. */
+    /**
+ * Opens the socket on a throwaway thread that enters the namespace with {@code setns(2)}.
+ */
     static ServerSocketChannel socket(Path namespace) throws IOException {
         var made = new CompletableFuture<ServerSocketChannel>();
         Thread.ofPlatform()
@@ -62,7 +66,7 @@ final class Inside {
         }
     }
 
-    @SuppressWarnings("restricted") // labctl runs with native access; Java has no word for this
+    @SuppressWarnings("restricted") // labctl runs with native access; Java has no API for this
     private static MethodHandle function(String name, MemoryLayout... arguments) {
         var linker = Linker.nativeLinker();
         return linker.downcallHandle(

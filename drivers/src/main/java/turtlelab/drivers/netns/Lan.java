@@ -10,13 +10,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.api.Register;
 
 /**
- * A lab's own network: a namespace for each node, and one for the switch between them, so that
- * neither the switch nor faults on it touch this machine's own network. The machine has one link
- * into the switch, by which clients reach the nodes.
- *
- * <p>The switch has the lab's own name, which is drawn when the lab gets its first namespace; the
- * nodes' names begin with it. The lab's folder has a list of them, that name first, written before
- * anything is made. A namespace that was left half-made is made again.
+ * A lab's private network: one namespace per node and one for the bridge, so that neither the bridge nor faults affect the host's network. Clients reach the nodes through one link from the host to the bridge. <p>The bridge's namespace has the lab's random name, which also prefixes the nodes' namespaces. All are listed in the lab's directory, that name first, before they are created. A partly created namespace is recreated.
  */
 final class Lan {
 
@@ -35,7 +29,9 @@ final class Lan {
         this.register = new Register(state.resolve("namespaces"));
     }
 
-    /** The lab's name on this machine; one that nothing has yet, while nothing was made. */
+    /**
+ * The lab's recorded name, or an unused one if nothing was created yet.
+ */
     private String lab() {
         return register.lines().stream().findFirst().orElse(newName);
     }
@@ -44,12 +40,16 @@ final class Lan {
         return Namespace.named(lab());
     }
 
-    /** Words before a command that let it run on the node's side of the network. */
+    /**
+ * The command prefix that enters the node's namespace.
+ */
     List<String> enter(NodeSpec node) {
         return List.of("nsenter", "--net=" + file(node), "--");
     }
 
-    /** By which the node's namespace is entered. */
+    /**
+ * The file of the node's namespace.
+ */
     Path file(NodeSpec node) {
         return NAMESPACES.resolve(of(node).name());
     }
@@ -58,7 +58,9 @@ final class Lan {
         return Namespace.named(lab() + "-" + node.name());
     }
 
-    /** Gives these nodes their namespaces, and makes the switch if it is not there. */
+    /**
+ * Creates these nodes' namespaces, and the bridge if it is missing.
+ */
     void join(List<NodeSpec> nodes) {
         Requirements.check();
         var subnet = Subnet.of(nodes);
@@ -108,12 +110,16 @@ final class Lan {
         own.ip("addr", "add", subnet.withLength(node.vm()), "dev", "eth0");
     }
 
-    /** The node's socket at the switch; a link's name holds at most 15 letters. */
+    /**
+ * The name of the node's bridge port; link names have at most 15 characters.
+ */
     private static String port(NodeSpec node) {
         return "port" + node.vm().substring(node.vm().lastIndexOf('.') + 1);
     }
 
-    /** Removes these nodes' namespaces with all that runs there; the last one takes the switch. */
+    /**
+ * Removes these nodes' namespaces and their processes, and the bridge after the last one.
+ */
     void leave(List<NodeSpec> nodes) {
         if (!Files.exists(state)) {
             return;

@@ -34,7 +34,9 @@ record Namespace(String name) {
         SHELL.expect(Command.of("ip", "netns", "add", name));
     }
 
-    /** Ends whatever runs in it and removes it, with the links that lead into it. */
+    /**
+ * Kills its processes and deletes it with its links.
+ */
     void remove() {
         if (!isThere()) {
             return;
@@ -46,7 +48,9 @@ record Namespace(String name) {
         SHELL.expect(Command.of("ip", "netns", "del", name));
     }
 
-    /** Whether this link is there and has the address, which it gets last of all. */
+    /**
+ * Whether the link exists and has the address, which is assigned as the last setup step.
+ */
     boolean has(String link, String address) {
         return isThere()
                 && SHELL.run(ipCommand("-o", "-4", "addr", "show", "dev", link))
@@ -59,7 +63,9 @@ record Namespace(String name) {
         SHELL.expect(ipCommand(words));
     }
 
-    /** The same, where failing means that there was nothing to do. */
+    /**
+ * Runs {@code ip} and ignores failure, which means that there was nothing to do.
+ */
     void ipOrNothing(String... words) {
         SHELL.run(ipCommand(words));
     }

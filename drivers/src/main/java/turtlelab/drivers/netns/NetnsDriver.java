@@ -23,8 +23,7 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.local.HostProcesses;
 
 /**
- * Nodes as processes in network namespaces, on the addresses that virtual machines would have.
- * Needs Linux, root and {@code ip}. This machine is on their network too, so clients reach them.
+ * A driver that runs nodes as processes in network namespaces, on their {@code vm} addresses. Needs Linux, root and {@code ip}. The host joins their network, so clients can reach them.
  */
 public final class NetnsDriver implements Driver {
 
@@ -34,7 +33,9 @@ public final class NetnsDriver implements Driver {
     private final Lan lan;
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
 
-    /** Nodes whose files live under this folder. */
+    /**
+ * Creates the driver for the lab with this state directory.
+ */
     public NetnsDriver(Path state) {
         this.processes = new HostProcesses(state);
         this.lan = new Lan(state.toAbsolutePath().normalize());
@@ -84,7 +85,9 @@ public final class NetnsDriver implements Driver {
         return new PrefixShell(shell, lan.enter(node));
     }
 
-    /** Also where the daemon has outlived its namespace's name. */
+    /**
+ * Signals from the host, which works even if the namespace's name was deleted.
+ */
     @Override
     public Output signal(NodeSpec node, NodeProcess daemon, String signal) {
         return shell.run(Command.of("/bin/sh", "-c", "kill -" + signal + " " + daemon.pid()));

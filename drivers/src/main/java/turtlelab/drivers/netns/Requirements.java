@@ -8,7 +8,9 @@ import java.util.Optional;
 import turtlelab.drivers.api.Tools;
 import turtlelab.drivers.exec.LabFailure;
 
-/** What network namespaces ask of a machine. */
+/**
+ * A check that this host can run the netns driver.
+ */
 public final class Requirements {
 
     private static final Path NAMESPACES = Path.of("/run/netns");
@@ -16,13 +18,12 @@ public final class Requirements {
     private Requirements() {}
 
     /**
-     * What this machine lacks, with its cure; empty when nodes can live in namespaces here.
-     *
-     * @param environment whose {@code PATH} is looked at
-     */
+ * Returns an unmet requirement with its fix; empty if all are met.
+ * @param environment supplies the {@code PATH} to search
+ */
     public static Optional<String> lacking(Map<String, String> environment) {
         if (!Files.exists(Path.of("/proc/self/ns/net"))) {
-            return Optional.of("network namespaces are Linux's own: use --driver local");
+            return Optional.of("network namespaces need Linux: use --driver local");
         }
         if (!"root".equals(System.getProperty("user.name"))) {
             return Optional.of("network namespaces need root: use sudo, or --driver local");
@@ -30,18 +31,16 @@ public final class Requirements {
         var name = insideIpNetnsExec();
         if (name.isPresent()) {
             return Optional.of(
-                    ("`ip netns exec` hides what labctl makes from all others: enter with"
-                                    + " `nsenter --net=%s/%s` instead")
+                    ("`ip netns exec` hides the lab's namespaces from other processes: enter with `nsenter --net=%s/%s` instead")
                             .formatted(NAMESPACES, name.get()));
         }
         return Tools.lacking(environment, "ip", "nsenter");
     }
 
     /**
-     * Goes on only where namespaces can be made.
-     *
-     * @throws LabFailure with the cure
-     */
+ * Checks that namespaces can be created.
+ * @throws LabFailure with the fix
+ */
     static void check() {
         var lacking = lacking(System.getenv());
         if (lacking.isPresent()) {
@@ -50,9 +49,8 @@ public final class Requirements {
     }
 
     /**
-     * The namespace's name when labctl runs in {@code ip netns exec NAME}, which gives it a view of
-     * {@code /run/netns} of its own; known by the {@code /sys} it mounts under that name.
-     */
+ * The namespace's name if labctl runs under {@code ip netns exec NAME}, which gives it a private view of {@code /run/netns}. Detected by the {@code /sys} mounted under that name.
+ */
     private static Optional<String> insideIpNetnsExec() {
         try (var mounts = Files.lines(Path.of("/proc/self/mountinfo"))) {
             return mounts.filter(line -> line.contains(" / /sys "))
@@ -60,7 +58,7 @@ public final class Requirements {
                     .filter(name -> name.matches("[\\w.-]+"))
                     .filter(name -> Files.exists(NAMESPACES.resolve(name)))
                     .findFirst();
-        } catch (IOException _) { // no such list, no such trouble
+        } catch (IOException _) { // no mountinfo: assume it does not
             return Optional.empty();
         }
     }

@@ -11,10 +11,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * The network that nodes and this machine share: 256 addresses that begin alike.
- *
- * @param prefix the first three numbers with their dots
- * @param gateway this machine's own address there
+ * The /24 subnet that the nodes and the host share.
+ * @param prefix the first three octets, each followed by a dot
+ * @param gateway the host's address in it
  */
 record Subnet(String prefix, String gateway) {
 
@@ -43,16 +42,17 @@ record Subnet(String prefix, String gateway) {
         return address.substring(0, address.lastIndexOf('.') + 1);
     }
 
-    /** As {@code ip} wants it: the address with the network's length. */
+    /**
+ * The address in CIDR notation, for {@code ip}.
+ */
     String withLength(String address) {
         return address + "/" + LENGTH;
     }
 
     /**
-     * Goes on only where nobody else has addresses of this network.
-     *
-     * @throws LabFailure naming the link that has one
-     */
+ * Checks that no interface of the host has an address in this subnet.
+ * @throws LabFailure naming the interface that has one
+ */
     void checkUnused() {
         var taken = linkOnIt();
         if (taken.isPresent()) {

@@ -1,4 +1,6 @@
-/** Nodes as processes in network namespaces of this machine, each with an address of its own. */
+/**
+ * The driver for processes in network namespaces of this host, each with its own address.
+ */
 @NullMarked
 package turtlelab.drivers.netns;
 

@@ -23,16 +23,15 @@ import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.machine.SshShell;
 
 /**
- * How one gets to machines of vagrant's, as {@code ssh_config(5)} says it. Our Vagrantfile has it
- * written beside each machine that has booted, in a file {@code ssh-config}. Of machines that were
- * raised otherwise vagrant is asked, which takes it seconds, so its answer is kept in the lab's
- * state folder.
+ * The SSH settings of Vagrant machines, in {@code ssh_config(5)} format. Our Vagrantfile writes a file {@code ssh-config} for each booted machine. For other machines vagrant is queried, which takes seconds, so its output is cached in the lab's state directory.
  */
 final class SshAccess {
 
     private static final String FILE = VagrantFolder.SSH_CONFIG;
 
-    /** A socket's path has 107 bytes, of which OpenSSH takes 17 while it makes one. */
+    /**
+ * A socket path is limited to 107 bytes, of which OpenSSH needs 17 while creating it.
+ */
     private static final int LONGEST_SOCKET = 90;
 
     private final Path state;
@@ -42,12 +41,11 @@ final class SshAccess {
     private final Shell shell = new LocalShell(Duration.ofSeconds(30));
 
     /**
-     * The ways to these machines.
-     *
-     * @param machines vagrant's folder of them
-     * @param ssh the program
-     * @param vagrant answers how a machine is reached; takes seconds
-     */
+ * Creates the lookup.
+ * @param machines Vagrant's state directory
+ * @param ssh the executable
+ * @param vagrant returns a machine's SSH configuration; takes seconds
+ */
     SshAccess(Path state, VagrantFolder machines, String ssh, Function<NodeSpec, String> vagrant) {
         this.state = state;
         this.machines = machines;
@@ -56,10 +54,9 @@ final class SshAccess {
     }
 
     /**
-     * The words of an {@code ssh} to this machine, up to the command.
-     *
-     * @throws MachineLost when it does not run
-     */
+ * The {@code ssh} command line up to the remote command.
+ * @throws MachineLost if the machine is not running
+ */
     List<String> words(NodeSpec node) {
         askAbout(node);
         if (config(node).isEmpty()) {
@@ -82,7 +79,7 @@ final class SshAccess {
         var socket = state.resolve("ssh-" + node.name());
         if (socket.toString().getBytes(UTF_8).length
                 <= LONGEST_SOCKET) { // one handshake for many calls
-            makeFolder(); // without it OpenSSH does not fall back, but ends
+            makeFolder(); // without it OpenSSH exits instead of falling back
             words.addAll(
                     List.of(
                             "-oControlMaster=auto",
@@ -92,7 +89,9 @@ final class SshAccess {
         return words;
     }
 
-    /** Ends the connection that is kept for later calls. */
+    /**
+ * Closes the shared control connection.
+ */
     void hangUp(NodeSpec node) {
         if (!config(node).isEmpty()) {
             var words = program(node);
@@ -101,7 +100,9 @@ final class SshAccess {
         }
     }
 
-    /** Vagrant's answer does not hold any more. */
+    /**
+ * Discards the cached output of vagrant.
+ */
     void forget() {
         try {
             Files.deleteIfExists(answer());
@@ -110,7 +111,9 @@ final class SshAccess {
         }
     }
 
-    /** Once for each machine, however many ask at the same time. */
+    /**
+ * Queries vagrant once per machine, even with concurrent callers.
+ */
     private synchronized void askAbout(NodeSpec node) {
         if (!config(node).isEmpty()) {
             return;
@@ -164,7 +167,9 @@ final class SshAccess {
                 : "127.0.0.1:" + forwarded(port, Integer.parseInt(node.vm().substring(dot)));
     }
 
-    /** As the Vagrantfile counts, by the last number of the node's address. */
+    /**
+ * The forwarded port as the Vagrantfile computes it, from the last octet of the address.
+ */
     private static int forwarded(int port, int number) {
         return (port * 10 + number > 65_535 ? 50_000 : port * 10) + number;
     }

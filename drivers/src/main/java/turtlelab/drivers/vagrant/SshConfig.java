@@ -5,13 +5,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * What {@code ssh_config(5)} says of one host.
- *
- * @param hostName where it is reached; empty when nothing is said of it
+ * One host's entry in an {@code ssh_config(5)} file.
+ * @param hostName its address; empty if there is no entry
  */
 record SshConfig(String hostName) {
 
-    /** What this file says of the host. */
+    /**
+ * Reads the host's entry from this file.
+ */
     static SshConfig read(Path file, String host) {
         try {
             return parse(Files.readString(file), host);

@@ -25,7 +25,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
 /**
- * The program {@code vagrant} in the folder of the Vagrantfile. It takes seconds to say anything.
+ * A wrapper that runs {@code vagrant} in the Vagrantfile's directory. Every call takes seconds.
  */
 final class Vagrant {
 
@@ -39,7 +39,9 @@ final class Vagrant {
     private final Shell shell = new LocalShell(Duration.ofMinutes(5));
     private final SshAccess ssh;
 
-    /** Vagrant beside this state folder, as this environment finds it. */
+    /**
+ * Finds the Vagrantfile from the state directory, and the programs from the environment.
+ */
     Vagrant(Path state, Map<String, String> environment) {
         this.state = state;
         this.program = Tools.find(environment, "vagrant");
@@ -69,10 +71,12 @@ final class Vagrant {
         return new VagrantFolder(folder);
     }
 
-    /** By name: asked about all, vagrant gives up at the first machine that does not run. */
+    /**
+ * Queries one machine: a query for all fails at the first that is not running.
+ */
     private String askForSshConfig(NodeSpec node) {
         if (machines().variables().isPresent()) {
-            // Our Vagrantfile writes it at boot. Asking would contend with a running `vagrant up`.
+            // Our Vagrantfile writes it at boot. A query would contend with a running `vagrant up`.
             throw new MachineLost(
                     "the machine %s does not run: `labctl up` boots it".formatted(node.name()));
         }
@@ -86,12 +90,16 @@ final class Vagrant {
         return output.out();
     }
 
-    /** Whether there is a machine, whoever has raised it. */
+    /**
+ * Whether any machine exists, even one created outside labctl.
+ */
     boolean hasMachines() {
         return !machines().machines().isEmpty();
     }
 
-    /** Boots and provisions these machines, and the ones that are missing are made. */
+    /**
+ * Boots and provisions these machines, creating the missing ones.
+ */
     void up(List<NodeSpec> nodes, Consumer<String> told) {
         makeFolder();
         follow(words("up", "--provision", nodes), told);
@@ -126,13 +134,12 @@ final class Vagrant {
     private static LabFailure interrupted() {
         return new LabFailure(
                 LabFailure.Kind.UNAVAILABLE,
-                "interrupted: `labctl up` goes on, `labctl down` removes what was made");
+                "interrupted: `labctl up` resumes, `labctl down` removes what was created");
     }
 
     /**
-     * Removes these machines with their disks. A vagrant that still makes them, since its labctl
-     * was killed, is ended first: it would go on making, and lets nobody else near them.
-     */
+ * Removes these machines with their disks. First stops a vagrant process left by a killed labctl: it would keep creating machines, and holds their locks.
+ */
     void destroy(List<NodeSpec> nodes) {
         endOfLast();
         nodes.forEach(ssh::hangUp);
@@ -143,7 +150,7 @@ final class Vagrant {
     }
 
     private void endOfLast() {
-        for (var signal : List.of("TERM", "KILL")) { // it cleans up behind itself when asked
+        for (var signal : List.of("TERM", "KILL")) { // on SIGTERM it cleans up
             var left = running().process();
             if (left.isPresent()) {
                 shell.run(Command.of("kill", "-" + signal, "" + left.get().pid()));
@@ -163,7 +170,9 @@ final class Vagrant {
         }
     }
 
-    /** The vagrant that makes machines now, or did at last. */
+    /**
+ * The PID file of the current or latest {@code vagrant up}.
+ */
     private PidFile running() {
         return new PidFile(state.resolve("vagrant.pid"));
     }

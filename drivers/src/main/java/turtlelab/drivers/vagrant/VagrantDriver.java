@@ -12,29 +12,35 @@ import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.drivers.machine.Unit;
 
 /**
- * Nodes as virtual machines. The Vagrantfile beside {@code lab.yaml} says what machines are and has
- * each provisioned; the daemon is the unit {@code turtled} in the machine, which nobody but us
- * starts. Machines that were raised by a plain {@code vagrant up} are taken over.
+ * A driver that runs nodes as virtual machines, defined and provisioned by the Vagrantfile next to {@code lab.yaml}. The daemon is the systemd unit {@code turtled}, which only labctl starts. Machines created by a plain {@code vagrant up} are adopted.
  */
 public final class VagrantDriver implements MachineDriver {
 
     public static final String NAME = "vagrant";
 
-    /** What VirtualBox's NAT gives the first adapter, and where it delivers forwarded ports. */
+    /**
+ * The first adapter's address under VirtualBox's NAT, where forwarded ports arrive.
+ */
     private static final String VIRTUALBOX_NAT_ADDRESS = "10.0.2.15";
 
-    /** Inside a machine, where no {@code .vagrant} names the provider. */
+    /**
+ * Used inside a guest, where no {@code .vagrant} names the provider.
+ */
     private final String guestProvider;
 
     private final Unit unit;
     private final Vagrant vagrant;
 
-    /** Machines of the Vagrantfile beside this folder. */
+    /**
+ * Creates the driver for the Vagrantfile next to this state directory.
+ */
     public VagrantDriver(Path state) {
         this(state, System.getenv());
     }
 
-    /** The same, with the programs that this environment leads to. */
+    /**
+ * Takes its programs from the given environment.
+ */
     VagrantDriver(Path state, Map<String, String> environment) {
         var folder = state.toAbsolutePath().normalize();
         this.guestProvider = environment.getOrDefault("LAB_PROVIDER", "");
@@ -57,7 +63,9 @@ public final class VagrantDriver implements MachineDriver {
         return vagrant.hasMachines();
     }
 
-    /** A machine that lacks only its settings is left as it is: booting anew takes minutes. */
+    /**
+ * Skips a machine that lacks only its settings: booting again takes minutes.
+ */
     @Override
     public void create(List<NodeSpec> nodes, Consumer<String> told) {
         var missing = nodes.stream().filter(node -> !isThere(node)).toList();
@@ -66,7 +74,9 @@ public final class VagrantDriver implements MachineDriver {
         }
     }
 
-    /** Whether {@code bootstrap/} has done its work there: programs, names, address. */
+    /**
+ * Whether {@code bootstrap/} has set up the machine's programs, host names and address.
+ */
     private boolean isThere(NodeSpec node) {
         var look =
                 "test -x /usr/bin/turtled && grep -q ' %s # turtlelab$' /etc/hosts"

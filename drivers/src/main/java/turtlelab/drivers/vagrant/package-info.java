@@ -1,4 +1,6 @@
-/** Nodes as virtual machines that Vagrant raises; reached over OpenSSH. */
+/**
+ * The driver for virtual machines created by Vagrant, reached over OpenSSH.
+ */
 @NullMarked
 package turtlelab.drivers.vagrant;
 

@@ -14,9 +14,8 @@ import java.util.stream.Stream;
 import turtlelab.join.base.Spelling;
 
 /**
- * Why what a file says does not fit its form, in words for who wrote it.
- *
- * @param place the key as one would say it: {@code nodes[1].local}
+ * A Jackson binding failure, translated into a message for the file's author.
+ * @param place the key's path, such as {@code nodes[1].local}
  */
 record Misfit(String place, String what) {
 
@@ -32,7 +31,7 @@ record Misfit(String place, String what) {
         return switch (failure) {
             case UnrecognizedPropertyException e -> unknown(place, e);
             case InvalidFormatException e ->
-                    "%s: '%s' will not do%s".formatted(place, e.getValue(), choice(wanted(e)));
+                    "%s: '%s' is not valid%s".formatted(place, e.getValue(), choice(wanted(e)));
             case ValueInstantiationException e when e.getCause() != null ->
                     place + ": " + e.getCause().getMessage();
             case MismatchedInputException e -> "%s: use %s".formatted(place, shape(wanted(e)));
@@ -42,7 +41,7 @@ record Misfit(String place, String what) {
 
     private static String unknown(String place, UnrecognizedPropertyException e) {
         if (e.getPropertyName().contains(":")) {
-            return "a blank is missing behind the colon of '%s'".formatted(e.getPropertyName());
+            return "a space is missing after the colon of '%s'".formatted(e.getPropertyName());
         }
         var known = e.getKnownPropertyIds().stream().map(String::valueOf).sorted().toList();
         return "unknown key '%s'; %s"

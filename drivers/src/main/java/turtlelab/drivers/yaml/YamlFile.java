@@ -14,12 +14,13 @@ import turtlelab.join.yaml.TreeReader;
 import turtlelab.join.yaml.YamlTree;
 
 /**
- * A YAML file that a user wrote. Whatever is wrong in it becomes one sentence with the file, the
- * line and the key; no library speaks.
+ * A user-written YAML file. Every error is reported as one sentence with the file, line and key, never as a library's message.
  */
 public final class YamlFile {
 
-    /** Knows unknown keys as mistakes, by itself. */
+    /**
+ * Rejects unknown keys by default.
+ */
     private static final JsonMapper FORMS =
             JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
 
@@ -32,10 +33,9 @@ public final class YamlFile {
     }
 
     /**
-     * Reads a file.
-     *
-     * @throws LabFailure when it cannot be read or is no YAML
-     */
+ * Reads a file.
+ * @throws LabFailure if it is unreadable or not valid YAML
+ */
     public static YamlFile read(Path file) {
         try {
             return of(file.toString(), SavedText.read(file));
@@ -44,7 +44,9 @@ public final class YamlFile {
         }
     }
 
-    /** As {@link #read}, of a text; the name is for messages. */
+    /**
+ * Like {@link #read}, from a text; the name is used in messages.
+ */
     public static YamlFile of(String name, SavedText text) {
         try {
             return new YamlFile(name, TreeReader.read(text, TreeReader.Aliases.REFUSED));
@@ -54,10 +56,9 @@ public final class YamlFile {
     }
 
     /**
-     * Writes out the short form of a value before the file is read {@link #as} another form.
-     *
-     * @param change may throw an {@link IllegalArgumentException} that says what is wrong with it
-     */
+ * Expands a value's shorthand before the file is bound with {@link #as}.
+ * @param change may throw an {@link IllegalArgumentException} that describes the error
+ */
     public YamlFile writtenOut(String key, UnaryOperator<JsonNode> change) {
         var value = tree.root().get(key);
         if (value == null || value.isNull()) {
@@ -72,13 +73,11 @@ public final class YamlFile {
     }
 
     /**
-     * What the file means.
-     *
-     * @param form has the keys that may stand in the file
-     * @param meaning may throw an {@link IllegalArgumentException} that begins with the key: {@code
-     *     heap: 'lots' is not a size}
-     * @throws LabFailure when it has other keys, or values that will not do
-     */
+ * Binds the file to a class and converts the result.
+ * @param form declares the allowed keys
+ * @param meaning may throw an {@link IllegalArgumentException} that begins with the key: {@code heap: 'lots' is not a size}
+ * @throws LabFailure on unknown keys or invalid values
+ */
     public <F, T> T as(Class<F> form, Function<F, T> meaning) {
         try {
             return meaning.apply(FORMS.treeToValue(tree.root(), form));

@@ -1,4 +1,6 @@
-/** YAML that people write: read as they save it, and told in their words where it is wrong. */
+/**
+ * Parsing of user-written YAML files, with error messages that name the line and key.
+ */
 @NullMarked
 package turtlelab.drivers.yaml;
 

@@ -27,7 +27,9 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.HandClock;
 
-/** Instances of a cloud that is played in memory, and an ssh that notes what it is asked. */
+/**
+ * Tests against an in-memory cloud and a fake ssh that records its arguments.
+ */
 class CloudDriverTest {
     private static final NodeSpec ONE = new NodeSpec("etcd-1", "127.2.77.1", "10.9.0.11");
     private static final NodeSpec TWO = new NodeSpec("etcd-2", "127.2.77.2", "10.9.0.12");
@@ -89,7 +91,7 @@ class CloudDriverTest {
     @Test
     void eachNodeIsOrderedOnceWithTheWholeProfileAndWaitedForUntilItLetsUsIn() throws IOException {
         driver().create(List.of(ONE, TWO), told::add);
-        driver().create(List.of(ONE, TWO), told::add); // safe to repeat
+        driver().create(List.of(ONE, TWO), told::add); // idempotent
         assertThat(cloud.states()).containsExactly("etcd-1 running", "etcd-2 running");
 
         assertThat(first().order)
@@ -124,12 +126,12 @@ class CloudDriverTest {
         driver().create(List.of(ONE, TWO), told::add);
         driver().destroy(List.of(ONE));
         assertThat(cloud.states()).containsExactly("etcd-1 terminated", "etcd-2 running");
-        driver().create(List.of(ONE), told::add); // another order than the first
+        driver().create(List.of(ONE), told::add); // a new launch request
         assertThat(cloud.states())
                 .containsExactly("etcd-1 terminated", "etcd-2 running", "etcd-1 running");
         driver().destroy(List.of(ONE, TWO));
         assertThat(cloud.states()).allMatch(it -> it.endsWith("terminated"));
-        driver().destroy(List.of(ONE, TWO)); // safe to repeat
+        driver().destroy(List.of(ONE, TWO)); // idempotent
         assertThat(folder.resolve(".lab")).isEmptyDirectory();
     }
 
@@ -170,7 +172,7 @@ class CloudDriverTest {
         Files.createFile(bin.resolve("closed"));
         assertFails(ONE)
                 .hasMessageStartingWith(
-                        "etcd-1 does not let us in over ssh as ec2-user after 300 s")
+                        "etcd-1 is not reachable over ssh as ec2-user after 300 s")
                 .hasMessageContaining("no public address")
                 .hasMessageContaining("public-address: true");
     }
@@ -179,7 +181,7 @@ class CloudDriverTest {
     void withoutAnInstanceThereIsNobodyToAsk() {
         assertThatThrownBy(() -> driver().shell(ONE).run(Command.of("true")))
                 .isInstanceOf(MachineLost.class)
-                .hasMessage("no instance of etcd-1 runs: `labctl up` makes it");
+                .hasMessage("no instance of etcd-1 is running: `labctl up` creates it");
         assertThat(cloud.paths).isEmpty();
     }
 

@@ -16,8 +16,7 @@ import java.util.stream.Collectors;
 import turtlelab.join.base.Clock;
 
 /**
- * An API like EC2's, in memory, as its documents describe it: it checks signatures, throttles,
- * shows changes late, reserves addresses, and makes one instance for each token.
+ * An in-memory EC2 API that follows AWS's documentation: it checks signatures, throttles, is eventually consistent, reserves addresses, and creates one instance per token.
  */
 final class FakeEc2 implements AutoCloseable {
     final List<String> paths = new CopyOnWriteArrayList<>();
@@ -26,7 +25,9 @@ final class FakeEc2 implements AutoCloseable {
     String endsWhileBooting = "";
     int busy;
 
-    /** So many orders are carried out, and their answers lost. */
+    /**
+ * The number of launch requests to execute while dropping their responses.
+ */
     int unanswered;
 
     private final Clock time;

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Map;
 import turtlelab.join.base.Clock;
 
-/** An instance of {@link FakeEc2}: each change of its state takes time, and shows late. */
+/**
+ * An instance of {@link FakeEc2}: each state change takes time and becomes visible late.
+ */
 final class FakeInstance {
     private static final Duration UNSEEN = Duration.ofSeconds(20);
     private static final Duration CHANGING = Duration.ofSeconds(40);

@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import turtlelab.drivers.api.NodeSpec;
 
-/** The examples in {@code labs}, against the rules of AWS. Nothing is asked. */
+/**
+ * Checks the examples in {@code labs} against AWS's rules, without API calls.
+ */
 class ProfileTest {
     private static final Path LABS = Path.of("../labs");
 

@@ -20,7 +20,7 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Streams;
 
 /**
- * With a stand-in for podman; real containers are for the features, {@code -Dlab.driver=docker}.
+ * Tests with a fake podman; the features use real containers with {@code -Dlab.driver=docker}.
  */
 class DockerDriverTest {
 

@@ -21,7 +21,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LocalShell;
 
-/** Whatever has happened since: what was made is removed, or stays recorded. */
+/**
+ * Tests that every created resource is either removed or stays recorded.
+ */
 class DockerRemovalTest {
 
     private static final NodeSpec A = new NodeSpec("node-a", "127.0.10.11", "10.231.9.11");
@@ -79,7 +81,9 @@ class DockerRemovalTest {
         assertThat(moved).isEmptyDirectory();
     }
 
-    /** The containers that its register names are the other lab's. */
+    /**
+ * The containers in the copy's resource file belong to the original lab.
+ */
     @Test
     void theContainersOfACopiedLabStayWithTheOriginal() throws IOException {
         writeSettings();
@@ -93,7 +97,9 @@ class DockerRemovalTest {
         assertThat(things(podman)).hasSize(3);
     }
 
-    /** As labctl writes them, with the folder's place. */
+    /**
+ * Writes the settings as labctl does, with the directory's path.
+ */
     private void writeSettings() throws IOException {
         Files.writeString(
                 state.resolve("node-a/turtled.conf"),

@@ -5,12 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 
-/** A program that speaks as much of podman, or of docker, as the driver needs. */
+/**
+ * A fake podman or docker that supports the commands the driver uses.
+ */
 final class StandIn {
 
     private StandIn() {}
 
-    /** Puts it into this folder, under this name, with the image that nodes are made from. */
+    /**
+ * Installs it in this directory under this name, with the node image present.
+ */
     static void install(Path bin, String name) throws IOException {
         try (var script = StandIn.class.getResourceAsStream("podman")) {
             var program = Files.createDirectories(bin).resolve(name);

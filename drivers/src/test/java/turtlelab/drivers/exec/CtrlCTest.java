@@ -14,7 +14,9 @@ import org.junit.jupiter.api.condition.OS;
 @EnabledOnOs(OS.LINUX)
 class CtrlCTest {
 
-    /** A program that does not end in order. */
+    /**
+ * A program that never finishes its cleanup.
+ */
     static final class Endless {
         public static void main(String... words) {
             try (var _ = CtrlC.interruptsThisThread(() -> System.out.println("told"))) {
@@ -44,7 +46,9 @@ class CtrlCTest {
         }
     }
 
-    /** It hears Ctrl-C also where whoever runs the tests does not. */
+    /**
+ * The child receives SIGINT even if the test runner ignores it.
+ */
     private static Process startEndless() throws IOException {
         return new ProcessBuilder(
                         "/usr/bin/env",

@@ -93,7 +93,9 @@ class LocalShellTest {
                 .hasMessage("command failed: yes: it wrote more than 16 MiB");
     }
 
-    /** Such as a lack of memory: the command would wait for its reader, and everybody for it. */
+    /**
+ * For example out of memory: the command would block on its pipe, and the caller with it.
+ */
     @Test
     void whenReadingFailsTheCommandIsEndedAndTheReasonTold() {
         assertThatThrownBy(

@@ -35,7 +35,7 @@ class TreeTest {
     @Timeout(60)
     void aFolderGoesThoughSomebodyWritesHisFileAnewMeanwhile() throws Exception {
         var kept = Files.createDirectory(folder.resolve("kept"));
-        for (int i = 0; i < 2000; i++) { // removing them gives the writer his time
+        for (int i = 0; i < 2000; i++) { // deleting them gives the writer time to interfere
             Files.createFile(kept.resolve("a" + i));
         }
         var story = Files.createFile(kept.resolve("story"));

@@ -4,7 +4,9 @@ import java.util.List;
 import turtlelab.join.house.Layers;
 import turtlelab.join.house.TopDown;
 
-/** Who may use whom among the drivers. */
+/**
+ * The allowed dependencies between the packages of the drivers module.
+ */
 class ArchitectureTest implements TopDown {
     private static final Layers LAYERS =
             Layers.of(

@@ -1,4 +1,6 @@
-/** The rules of this module. */
+/**
+ * The architecture rules of this module.
+ */
 @NullMarked
 package turtlelab.drivers.house;
 

@@ -19,7 +19,9 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
-/** With real processes: a shell that talks and then waits. */
+/**
+ * Tests with real processes: a shell that prints and then waits.
+ */
 class LocalDriverTest {
 
     private static final NodeSpec TURTLE = new NodeSpec("turtle1", "127.2.2.2", "127.2.2.2");
@@ -114,7 +116,9 @@ class LocalDriverTest {
         }
     }
 
-    /** Where there is no {@code /proc}, the record alone tells whose it is. */
+    /**
+ * Without {@code /proc}, only the PID file shows which lab owns the process.
+ */
     @Test
     void aRecordKnowsTheFolderThatItWasMadeIn() throws IOException {
         var process = new ProcessIdentity(4711, 42);

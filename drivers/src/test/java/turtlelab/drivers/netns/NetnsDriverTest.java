@@ -22,7 +22,9 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 
-/** With real namespaces, on a network that no lab has. */
+/**
+ * Tests with real namespaces, on a subnet that no lab uses.
+ */
 class NetnsDriverTest {
 
     private static final NodeSpec ONE = new NodeSpec("turtle1", "127.2.31.2", "10.231.7.2");

@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Packer's template against rules of programs and images that not every machine has. */
+/**
+ * Static checks of the Packer template, since not every host has the programs and images.
+ */
 class ImageTemplateTest {
     private static final Path PACKER = Path.of("../packer");
     private static final List<String> BUILT_IN = List.of("file", "shell");

@@ -26,7 +26,9 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
-/** With stand-ins for vagrant and ssh: what goes wrong with machines, and what is told of it. */
+/**
+ * Tests of machine failures and their error messages, with a fake vagrant and ssh.
+ */
 class MachinesTest {
 
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.32.3", "10.232.7.3");

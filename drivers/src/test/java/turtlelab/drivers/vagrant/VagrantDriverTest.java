@@ -17,7 +17,9 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.machine.SshShell;
 import turtlelab.drivers.machine.Unit;
 
-/** What needs no machine; real ones are raised by {@code .ci/nspawn} and {@code .ci/vm}. */
+/**
+ * Tests that need no machine; {@code .ci/nspawn} and {@code .ci/vm} create real ones.
+ */
 class VagrantDriverTest {
 
     private static final NodeSpec TWO = new NodeSpec("turtle2", "127.2.32.3", "10.232.7.3");

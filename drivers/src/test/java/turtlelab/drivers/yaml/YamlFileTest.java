@@ -57,10 +57,10 @@ class YamlFileTest {
             delimiter = '|',
             textBlock =
                     """
-                    nodes:;\t- a                | f:2: a tab stands before the text
-                    driver: local;\tnodes: [a]  | f:2: a tab stands before the text
-                    nodes: [;\ta,;\tb;]         | f:2: a tab stands before the text
-                    driver:local;nodes: [a]     | f:1: a blank is missing behind the colon
+                    nodes:;\t- a                | f:2: this line is indented with a tab
+                    driver: local;\tnodes: [a]  | f:2: this line is indented with a tab
+                    nodes: [;\ta,;\tb;]         | f:2: this line is indented with a tab
+                    driver:local;nodes: [a]     | f:1: a space is missing after the colon
                     driver:local                | f:1: not of the form KEY: VALUE
                     driver: "a;nodes: [a]       | f:1: a quotation mark that opens here
                     driver: 'a;nodes: [a]       | f:1: a quotation mark that opens here
@@ -70,10 +70,10 @@ class YamlFileTest {
                     driver: a;  nodes: [a]      | f:2: 'nodes: [a]' does not fit
                     driver: a: b                | f:1: 'driver: a: b' does not fit
                     ;  driver: a;nodes: [b]     | f:3: 'nodes: [b]' does not fit
-                    driver: a;---;driver: b     | f:2: a second part begins here
+                    driver: a;---;driver: b     | f:2: a second document begins here
                     ```yaml;driver: a           | f:1: '```yaml' does not fit
-                    nodes: {{ nodes }}          | f:1: a key is a single word
-                    driver: *usual              | f:1: *NAME means nothing here
+                    nodes: {{ nodes }}          | f:1: a key must be a single word
+                    driver: *usual              | f:1: cannot resolve an alias (*NAME)
                     - a                         | f:1: not of the form KEY: VALUE
                     driver: \u0007a             | f:1: an invisible character
                     driver: [a]                 | f:1: driver: use a single value
@@ -81,7 +81,7 @@ class YamlFileTest {
                     ;nodes: [a, {b: c}]         | f:2: nodes[1]: use a single value
                     drivers: a                  | f:1: unknown key 'drivers'; did you mean
                     colour: a                   | f:1: unknown key 'colour'; known here: driver
-                    {driver:a}                  | f:1: a blank is missing behind the colon
+                    {driver:a}                  | f:1: a space is missing after the colon
                     """)
     void whatIsWrongIsToldInPlainWords(String text, String message) {
         assertThatThrownBy(() -> parse(text.replace(';', '\n')))
@@ -94,7 +94,7 @@ class YamlFileTest {
     @Test
     void nothingIsNestedWithoutEnd() {
         assertThatThrownBy(() -> parse("nodes: " + "[".repeat(10_000)))
-                .hasMessage("f:1: too many lists and keys in each other");
+                .hasMessage("f:1: lists and mappings are nested too deeply");
     }
 
     @Test
@@ -103,8 +103,7 @@ class YamlFileTest {
         Files.write(file, "# für\ndriver: für".getBytes(StandardCharsets.ISO_8859_1));
         assertThatThrownBy(() -> YamlFile.read(file))
                 .hasMessage(
-                        "%s:2: the letters of 'für' are in an unknown encoding: save the file as"
-                                + " UTF-8",
+                        "%s:2: the characters of 'für' are in an unknown encoding: save the file as UTF-8",
                         file);
     }
 

@@ -6,7 +6,9 @@ import turtlelab.features.stage.Newcomers;
 import turtlelab.features.stage.Stage;
 import turtlelab.features.stage.StagedLab;
 
-/** The hands of an operator: starts, kills, adds and looks at turtles. */
+/**
+ * The Screenplay ability of an operator to start, kill, add and inspect nodes.
+ */
 public final class RunTheLab implements Ability {
 
     private final Stage stage;

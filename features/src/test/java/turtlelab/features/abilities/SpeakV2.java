@@ -25,7 +25,9 @@ import turtlelab.features.stage.Patience;
 import turtlelab.features.stage.Stage;
 import turtlelab.labctl.lab.Urls;
 
-/** A client in the language of etcd's v2 API, who remembers what he was told at last. */
+/**
+ * The Screenplay ability to call etcd's v2 API. It remembers the last outcome.
+ */
 public final class SpeakV2 implements Ability {
 
     private static final Duration LIMIT = Patience.ofSeconds(20);
@@ -45,12 +47,16 @@ public final class SpeakV2 implements Ability {
         return actor.abilityTo(SpeakV2.class);
     }
 
-    /** What the last request came to: {@code done}, or what was wrong with it. */
+    /**
+ * The outcome of the last request: {@code done}, or the error.
+ */
     public String told() {
         return told;
     }
 
-    /** Asks a turtle; the answer is the whole JSON. */
+    /**
+ * Sends a request to a node and returns the JSON response.
+ */
     public JsonNode ask(NodeSpec turtle, String method, String key, String form) {
         try {
             var answer = HTTP.send(request(turtle, method, key, form), BodyHandlers.ofString());
@@ -65,14 +71,18 @@ public final class SpeakV2 implements Ability {
         }
     }
 
-    /** Begins to wait at a turtle; returns when the turtle has begun to answer. */
+    /**
+ * Starts a watch on a node; returns when the response begins.
+ */
     public void await(NodeSpec turtle, String key, String more) {
         var request = request(turtle, "GET", key, "wait=true" + more);
         var begun = HTTP.sendAsync(request, BodyHandlers.ofInputStream()).join();
         waiting = Optional.of(CompletableFuture.supplyAsync(() -> whole(begun.body())));
     }
 
-    /** The value that was waited for; within a time. */
+    /**
+ * Waits for the watched value, up to the timeout.
+ */
     public String heard(Duration limit) {
         var event = waiting.orElseThrow().orTimeout(limit.toMillis(), MILLISECONDS).join();
         return parse(event).path("node").path("value").asText();
@@ -89,7 +99,9 @@ public final class SpeakV2 implements Ability {
                 .build();
     }
 
-    /** A parameter of a form. */
+    /**
+ * Encodes a form parameter.
+ */
     public static String parameter(String name, String value) {
         return name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8);
     }

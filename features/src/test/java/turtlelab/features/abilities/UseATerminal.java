@@ -14,7 +14,9 @@ import turtlelab.features.stage.Stage;
 import turtlelab.features.stage.Typed;
 import turtlelab.labctl.cert.Bearer;
 
-/** Somebody at a terminal with labctl's etcdctl, and the commands that go on running there. */
+/**
+ * The Screenplay ability to run labctl's etcdctl, including background commands.
+ */
 public final class UseATerminal implements Ability, HasTeardown {
 
     private final Stage stage;
@@ -22,7 +24,9 @@ public final class UseATerminal implements Ability, HasTeardown {
     private String lease = "";
     private Optional<NodeSpec> first = Optional.empty();
 
-    /** What goes on until it is stopped. */
+    /**
+ * A command that runs until it is stopped.
+ */
     public enum Task {
         WATCHING,
         KEEPING_ALIVE,
@@ -37,16 +41,17 @@ public final class UseATerminal implements Ability, HasTeardown {
         return actor.abilityTo(UseATerminal.class);
     }
 
-    /** Types a command and waits for its end: what it wrote, when it succeeded. */
+    /**
+ * Runs a command to completion; returns its output if it succeeded.
+ */
     public Optional<String> tryTo(String... words) {
         return Typed.at(toTheLab(), words).result();
     }
 
     /**
-     * The same where it must succeed.
-     *
-     * @throws AssertionError when it does not
-     */
+ * Runs a command that must succeed.
+ * @throws AssertionError if it fails
+ */
     public String type(String... words) {
         var typed = Typed.at(toTheLab(), words);
         return typed.result()
@@ -54,26 +59,31 @@ public final class UseATerminal implements Ability, HasTeardown {
                         () -> new AssertionError(String.join(" ", words) + ": " + typed.said()));
     }
 
-    /** From now on commands ask this turtle before the others. */
+    /**
+ * Makes later commands try this node first.
+ */
     public void prefer(NodeSpec turtle) {
         first = Optional.of(turtle);
     }
 
-    /** Types a command that goes on. */
+    /**
+ * Starts a background command.
+ */
     public void begin(Task task, String... words) {
         running.put(task, Typed.at(toTheLab(), words));
     }
 
-    /** Types a command in a process of its own, which can die. */
+    /**
+ * Starts a command in a separate process, which can be killed.
+ */
     public void beginApart(Task task, String... words) {
         running.put(task, Typed.apart(toTheLab(), words));
     }
 
     /**
-     * What the command said that was begun last.
-     *
-     * @throws IllegalStateException when there is none
-     */
+ * The latest command started for this task.
+ * @throws IllegalStateException if there is none
+ */
     public Typed running(Task task) {
         var typed = running.get(task);
         if (typed == null) throw new IllegalStateException("nobody is " + task);

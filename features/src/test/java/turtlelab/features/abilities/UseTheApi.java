@@ -9,7 +9,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.stage.Stage;
 import turtlelab.labctl.client.KeyValueClient;
 
-/** A client of the cluster, who remembers what was acknowledged to him. */
+/**
+ * The Screenplay ability to use the key-value API. It remembers acknowledged writes.
+ */
 public final class UseTheApi implements Ability {
 
     private final Stage stage;
@@ -24,22 +26,30 @@ public final class UseTheApi implements Ability {
         return actor.abilityTo(UseTheApi.class);
     }
 
-    /** Speaks to this turtle and no other. */
+    /**
+ * A client for this node only.
+ */
     public KeyValueClient at(NodeSpec turtle) {
         return new KeyValueClient(stage.lab().live().client(turtle));
     }
 
-    /** Notes that the cluster has promised to keep this. */
+    /**
+ * Records an acknowledged write.
+ */
     public void remember(String key, String value) {
         acknowledged.put(key, value);
     }
 
-    /** Everything the cluster has promised to keep. */
+    /**
+ * All acknowledged writes.
+ */
     public Map<String, String> acknowledged() {
         return Map.copyOf(acknowledged);
     }
 
-    /** Notes what came back at last; empty for no value. */
+    /**
+ * Records the latest response; empty for no value.
+ */
     public void hear(Optional<String> reply) {
         lastReply = reply;
     }

@@ -1,4 +1,6 @@
-/** What lets actors act: the lab, and the API of its nodes. */
+/**
+ * Screenplay abilities: access to the lab and to its nodes' APIs.
+ */
 @NullMarked
 package turtlelab.features.abilities;
 

@@ -8,7 +8,9 @@ import java.io.IOException;
 import org.junit.jupiter.api.Assumptions;
 import turtlelab.join.base.Thorough;
 
-/** When scenarios in a browser are played, and what is left of them. */
+/**
+ * Cucumber hooks that enable browser scenarios and clean up after them.
+ */
 public final class BrowserHooks {
 
     /** They bring their own lab, so another engine, driver or TLS would only repeat them. */
@@ -25,7 +27,9 @@ public final class BrowserHooks {
         }
     }
 
-    /** A scenario that passes leaves its lab whole, unless a tag says otherwise. */
+    /**
+ * A passing scenario leaves its lab reusable, unless a tag says otherwise.
+ */
     @After("@in-a-browser")
     public void whatHasFailedMakesRoom(Scenario scenario) throws IOException, InterruptedException {
         if (scenario.isFailed()) {
@@ -40,7 +44,9 @@ public final class BrowserHooks {
         }
     }
 
-    /** After the picture of a failure: hooks of a lower order come later. */
+    /**
+ * Runs after the failure screenshot: hooks of a lower order run later.
+ */
     @After(value = "@uses-up-its-lab", order = 1)
     public void whatIsUsedUpMakesRoom() throws IOException, InterruptedException {
         Classroom.clear();

@@ -16,7 +16,9 @@ import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import turtlelab.labctl.lab.Programs;
 
-/** The machine's own Chromium. Both programs are named, so Selenium fetches none. */
+/**
+ * The host's Chromium. Browser and driver are given by path, so Selenium downloads neither.
+ */
 record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Map<String, Object> SCREEN =
@@ -41,12 +43,16 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
         }
     }
 
-    /** What the console has said since the last time: errors of scripts, reports of the policy. */
+    /**
+ * Console messages since the last call: script errors and policy violations.
+ */
     List<String> complaints() {
         return log(LogType.BROWSER);
     }
 
-    /** The addresses that pages have asked for since the last time. */
+    /**
+ * The URLs requested since the last call.
+ */
     List<String> requests() throws IOException {
         var addresses = new ArrayList<String>();
         for (var line : log(LogType.PERFORMANCE)) {
@@ -86,7 +92,7 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
                         "--disable-gpu",
                         "--disable-dev-shm-usage",
                         "--disable-lcd-text",
-                        // It resolves no name and asks no proxy, so it cannot call out.
+                        // No name resolution and no proxy, so it cannot reach the network.
                         "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.*",
                         "--no-proxy-server",
                         "--disable-background-networking",

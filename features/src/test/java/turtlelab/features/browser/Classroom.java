@@ -5,7 +5,9 @@ import java.net.URI;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** One lab, its view and a browser. They stay for the next scenario that asks for the same. */
+/**
+ * A fixture of one lab, its view and a browser, reused by scenarios that need the same lab.
+ */
 final class Classroom {
     private static @Nullable Classroom present;
 
@@ -18,7 +20,9 @@ final class Classroom {
         this.turtles = turtles;
     }
 
-    /** With a lab of so many turtles; with none that is up for 0. */
+    /**
+ * Opens it with this many nodes; 0 means no running lab.
+ */
     static synchronized void open(int turtles) throws IOException, InterruptedException {
         if (present == null || present.turtles != turtles || turtles == 0) {
             clear();
@@ -64,7 +68,9 @@ final class Classroom {
         return new ViewPage(chromium().driver());
     }
 
-    /** The one that was printed last. */
+    /**
+ * The URL that the view printed last.
+ */
     URI address() {
         return Optional.ofNullable(address).orElseThrow();
     }

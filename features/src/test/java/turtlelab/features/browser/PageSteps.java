@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.List;
 import org.openqa.selenium.By;
 
-/** Sentences about the page as a whole: its text, its server, and the lesson beside the picture. */
+/**
+ * Steps for the page as a whole: its text, its server and the lesson panel.
+ */
 public final class PageSteps {
     private static final int MOST_BYTES = 300_000;
     private static final int RIGHT_TO_LEFT = 0x202e;
@@ -86,7 +88,7 @@ public final class PageSteps {
 
     @Then("the page turns grey and says since when it has no news")
     public void turnsGrey() {
-        page().awaitText("body.lost #lost", "No news since");
+        page().awaitText("body.lost #lost", "Disconnected since");
     }
 
     @When("somebody types {string}")

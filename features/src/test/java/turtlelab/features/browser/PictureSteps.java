@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 import org.openqa.selenium.Keys;
 
-/** Sentences about the turtles on the page, and the hands on them. */
+/**
+ * Steps for the nodes on the page and the actions on them.
+ */
 public final class PictureSteps {
     private static final int MOST_STEPS = 300;
 
@@ -75,7 +77,7 @@ public final class PictureSteps {
     public void isShownAsStopped() {
         page().await("it is stopped", () -> shown(chosen.name() + ", stopped") == 1);
         assertThat(page().text("#logs tbody tr"))
-                .containsPattern(chosen.name() + "\\s+not known: stopped");
+                .containsPattern(chosen.name() + "\\s+unknown: stopped");
     }
 
     @Then("the arrow key leads her back to when the old leader led")
@@ -146,15 +148,15 @@ public final class PictureSteps {
     public void losesAMessage() {
         stepUntil(() -> !page().firstHeld().isEmpty());
         var first = page().firstHeld();
-        page().press("Lose");
-        page().awaitText("#time-answer[data-kind=done] code", "labctl time lose " + first);
+        page().press("Drop");
+        page().awaitText("#time-answer[data-kind=done] code", "labctl time drop " + first);
         page().await("the message has gone", () -> !page().firstHeld().equals(first));
     }
 
     @When("she lets time go by hand")
     public void goesByHand() {
-        page().press("By hand");
-        page().awaitText("#remark", "Time stands");
+        page().press("Manual");
+        page().awaitText("#remark", "Time is paused");
     }
 
     @When("she lets one message after the other go until a vote is granted")
@@ -174,14 +176,14 @@ public final class PictureSteps {
     }
 
     private static boolean isAVote(String message) {
-        return message.startsWith("vote-granted");
+        return message.startsWith("RequestVote granted");
     }
 
     private void stepUntil(BooleanSupplier reached) {
         for (int steps = 0; !reached.getAsBoolean(); steps++) {
             assertThat(steps).as("steps").isLessThan(MOST_STEPS);
             var first = page().firstHeld();
-            page().press(first.isEmpty() ? "Let time go on" : "Let go");
+            page().press(first.isEmpty() ? "Advance time" : "Deliver");
             page().await("the step is done", () -> page().count("[data-kind=waiting]") == 0);
             if (!first.isEmpty()) {
                 page().await("the message has gone", () -> !page().firstHeld().equals(first));

@@ -6,7 +6,9 @@ import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import java.io.IOException;
 
-/** Sentences about the teacher's page. The one learner sits at the lab of the classroom. */
+/**
+ * Steps for the teacher's page. The only learner uses the fixture's lab.
+ */
 public final class RoomSteps {
 
     @When("a teacher opens a room and its page")

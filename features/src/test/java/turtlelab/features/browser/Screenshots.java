@@ -22,16 +22,22 @@ import net.thucydides.core.steps.session.TestSession;
 import net.thucydides.model.screenshots.ScreenshotAndHtmlSource;
 import net.thucydides.model.steps.ExecutedStepDescription;
 
-/** Puts pictures of the page into the report, small enough for the README. */
+/**
+ * A writer of page screenshots for the report, small enough for the README.
+ */
 final class Screenshots {
     private static final int COLOURS = 256;
 
-    /** Of colours that agree in these bits, one is enough. */
+    /**
+ * Colours that agree in these bits share a palette entry.
+ */
     private static final int ALIKE = 0xf0f0f0;
 
     private Screenshots() {}
 
-    /** As {@code view-NAME.png} in the report's folder, and as a step of the running scenario. */
+    /**
+ * Saves {@code view-NAME.png} in the report directory and attaches it to the running scenario.
+ */
     static void keep(String name, ViewPage page) throws IOException {
         var report =
                 Path.of(System.getProperty("serenity.outputDirectory", "target/site/serenity"));

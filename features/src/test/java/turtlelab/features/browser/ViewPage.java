@@ -16,11 +16,15 @@ import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.FluentWait;
 import turtlelab.features.stage.Patience;
 
-/** The page, as a user reads and presses it. Turtles are read as a screen reader says them. */
+/**
+ * The page object of the view. Nodes are read by their accessibility labels.
+ */
 record ViewPage(RemoteWebDriver driver) {
     private static final Duration LIMIT = Patience.ofSeconds(45);
 
-    /** A turtle that says that it leads. */
+    /**
+ * A node that reports itself as leader.
+ */
     record Leader(String name, long term) {}
 
     void open(URI address) {
@@ -33,7 +37,9 @@ record ViewPage(RemoteWebDriver driver) {
         driver.get(address.toString());
     }
 
-    /** What is shown there, a line for each element. */
+    /**
+ * The text of the matching elements, one line each.
+ */
     String text(String selector) {
         return String.join("\n", all(selector, "it.innerText ?? it.textContent"));
     }
@@ -47,7 +53,9 @@ record ViewPage(RemoteWebDriver driver) {
         return all(".turtle", "it.ariaLabel");
     }
 
-    /** The one that leads, if there is just one. */
+    /**
+ * The leader, if there is exactly one.
+ */
     Optional<Leader> leader() {
         var leaders =
                 turtles().stream()
@@ -58,7 +66,9 @@ record ViewPage(RemoteWebDriver driver) {
         return leaders.size() == 1 ? Optional.of(leaders.getFirst()) : Optional.empty();
     }
 
-    /** The number of the held message that would go next. */
+    /**
+ * The number of the held message that would be delivered next.
+ */
     String firstHeld() {
         return String.join("", all("#held", "it.value"));
     }
@@ -68,7 +78,9 @@ record ViewPage(RemoteWebDriver driver) {
         awaitText("#chosen", turtle);
     }
 
-    /** Waits for a button to be usable, and presses it. What follows a colon need not be said. */
+    /**
+ * Waits until a button is enabled and presses it. The label may omit what follows a colon.
+ */
     void press(String label) {
         await(
                 "a button " + label,
@@ -78,7 +90,9 @@ record ViewPage(RemoteWebDriver driver) {
                 });
     }
 
-    /** Within {@link #await}, which tries again when there is no such button. */
+    /**
+ * For use within {@link #await}, which retries if there is no such button.
+ */
     void pressNow(String label) {
         var path = "//button[(. = '%s' or starts-with(., '%s:')) and not(@aria-disabled = 'true')]";
         driver.findElements(By.xpath(path.replace("%s", label))).stream()
@@ -88,13 +102,17 @@ record ViewPage(RemoteWebDriver driver) {
                 .click();
     }
 
-    /** Waits until this place has the answer to a button, and says whether all went well. */
+    /**
+ * Waits until this element shows an action's result; returns whether it succeeded.
+ */
     boolean isDone(String place) {
         await("an answer", () -> count(place + "[data-kind=waiting]") == 0);
         return count(place + "[data-kind=done]") == 1;
     }
 
-    /** Does what was just proposed for a turtle, if it is offered; says whether that went well. */
+    /**
+ * Confirms the previewed action on a node, if offered; returns whether it succeeded.
+ */
     boolean confirm() {
         if (!isDone("#answer") && text("#answer button").lines().anyMatch("Do it"::equals)) {
             press("Do it");
@@ -130,7 +148,9 @@ record ViewPage(RemoteWebDriver driver) {
         return driver.getScreenshotAs(OutputType.BYTES);
     }
 
-    /** In one call: between two the page may have been drawn anew. */
+    /**
+ * Uses one call, because the page may be redrawn between two.
+ */
     private List<String> all(String selector, String ofIt) {
         var script = "return [...document.querySelectorAll(arguments[0])].map(it => " + ofIt + ")";
         return driver.executeScript(script, selector) instanceof List<?> found

@@ -18,7 +18,9 @@ import turtlelab.features.stage.Built;
 import turtlelab.features.stage.Patience;
 import turtlelab.labctl.lab.Programs;
 
-/** A lab on a seat of its own, and its {@code labctl view}: both by the commands a user types. */
+/**
+ * A lab on its own seat and its {@code labctl view}, both driven through the command line.
+ */
 final class ViewedLab {
     private static final String SEAT = "87";
     private static final Duration LIMIT = Patience.ofSeconds(120);
@@ -39,7 +41,9 @@ final class ViewedLab {
         Files.copy(home.resolve("lab.yaml"), Files.createDirectories(folder).resolve("lab.yaml"));
     }
 
-    /** Types a command that must succeed, and returns what it has printed. */
+    /**
+ * Runs a command that must succeed, and returns its output.
+ */
     String type(String... words) throws IOException, InterruptedException {
         var said = folder.resolve("said");
         var process = start(said, words);
@@ -61,7 +65,9 @@ final class ViewedLab {
         return serve("room", "serve", "--no-open", "--port", "0");
     }
 
-    /** Ends the view, and the room if one is open. */
+    /**
+ * Stops the view, and the room if one is open.
+ */
     void endPages() throws InterruptedException {
         servers.forEach(Process::destroy);
         for (var server : servers) {
@@ -86,7 +92,7 @@ final class ViewedLab {
         var builder =
                 new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(words)).toList());
         builder.environment().put("LAB_SEAT", SEAT);
-        if (words[0].equals("ctl")) { // beside a browser its usual seconds may not be enough
+        if (words[0].equals("ctl")) { // the default timeout may be too short while a browser runs
             builder.environment().put("ETCDCTL_DIAL_TIMEOUT", CALL.toSeconds() + "s");
             builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", CALL.toSeconds() + "s");
         }

@@ -9,9 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * What an etcdctl said to each of its command lines, in the form in which it is kept in a file.
- *
- * @param blocks a command line behind {@code $}, and what came of it behind bars
+ * The output of an etcdctl for each command line, in the golden file's format.
+ * @param blocks each has a command line after {@code $} and its result after bars
  */
 record Answers(List<String> blocks) {
 
@@ -30,7 +29,9 @@ record Answers(List<String> blocks) {
         return UNSEEN.matcher(block + "\n").replaceAll(it -> escaped(it.group().charAt(0)));
     }
 
-    /** What an editor would hide or drop. */
+    /**
+ * Escapes a character that an editor would hide or drop.
+ */
     private static String escaped(char character) {
         return Matcher.quoteReplacement("\\x%02x".formatted((int) character));
     }
@@ -39,7 +40,9 @@ record Answers(List<String> blocks) {
         Files.writeString(file, String.join("", blocks));
     }
 
-    /** Each in one line, so that a long report that is cut still names the command. */
+    /**
+ * One line per difference, so that a truncated report still names the command.
+ */
     List<String> differencesFrom(Answers expected) {
         if (blocks.size() != expected.blocks.size()) {
             return List.of(blocks.size() + " answers instead of " + expected.blocks.size());

@@ -15,14 +15,12 @@ import java.util.stream.Collectors;
 import turtlelab.ctl.Ran;
 
 /**
- * A command line that several programs are to do alike.
- *
- * @param compared {@code =} all, {@code h} all but stdout (which is help), {@code 1} exit code and
- *     the first line of stderr
+ * A command line on which the etcdctl implementations must agree.
+ * @param compared {@code =} all, {@code h} all but stdout (which is help), {@code 1} exit code and the first line of stderr
  * @param api 2 or 3
- * @param variables of the environment, {@code ETCDCTL_API} among them
- * @param input what it reads
- * @param words {@code URL} among them is the server's, {@code LEASE} the lease granted last
+ * @param variables the environment, including {@code ETCDCTL_API}
+ * @param input its stdin
+ * @param words {@code URL} is replaced by the server's, {@code LEASE} by the lease granted last
  */
 record CtlLine(
         String compared,
@@ -33,7 +31,9 @@ record CtlLine(
 
     private static final Pattern LINE = Pattern.compile("([=h1]) ([23]) (.*)");
 
-    /** A busy machine changes no word of an answer. */
+    /**
+ * Long timeouts, so that a busy host does not change the output.
+ */
     private static final List<String> V2_PATIENCE =
             List.of("--timeout", "20s", "--total-timeout", "60s");
 
@@ -96,7 +96,9 @@ record CtlLine(
                 || words.contains("--endpoints");
     }
 
-    /** What is compared of a run. */
+    /**
+ * The part of a result that is compared.
+ */
     String shown(Ran ran) {
         var err = masked(ran.err());
         var seen =
@@ -108,7 +110,9 @@ record CtlLine(
         return "exit " + ran.exitCode() + "\n" + seen;
     }
 
-    /** Without what differs from run to run, and what the original's libraries have to say. */
+    /**
+ * Removes what varies between runs, and the logs of upstream etcdctl's libraries.
+ */
     private static String masked(String text) {
         return text.lines()
                 .filter(it -> !it.startsWith("{\"level\":\"warn\"") && !it.startsWith("stty: "))

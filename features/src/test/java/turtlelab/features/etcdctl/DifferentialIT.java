@@ -20,10 +20,7 @@ import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Thorough;
 
 /**
- * The command lines of {@code differential.txt} by Debian's etcdctl and by ours, each on a fresh
- * etcd and on a fresh turtled of its own: stdout, stderr and exit code must be equal. Whoever knows
- * the original shall not notice at which of the four he sits. {@code differential.said} holds what
- * the originals say; {@code -Detcdctl.record=true} writes it anew from those of this machine.
+ * A differential test that runs {@code differential.txt} with Debian's etcdctl and ours, each against a fresh etcd and a fresh turtled. Stdout, stderr and exit code must be equal for all four pairs. {@code differential.said} holds the upstream output; {@code -Detcdctl.record=true} regenerates it with this host's programs.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DifferentialIT {
@@ -113,7 +110,9 @@ class DifferentialIT {
         }
     }
 
-    /** A fresh node for each API; the lines of v2 stand first. */
+    /**
+ * Uses a fresh node for each API; the v2 cases come first.
+ */
     private Answers onTurtled(Program program) throws Exception {
         var said = new ArrayList<String>();
         for (var lines : List.of(V2, V3)) {

@@ -21,7 +21,9 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Streams;
 
-/** A command of an etcdctl that holds on until it is told to end: its lines as they come. */
+/**
+ * An etcdctl command that runs until it is stopped, and its output so far.
+ */
 final class Held implements AutoCloseable {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
@@ -92,7 +94,9 @@ final class Held implements AutoCloseable {
         }
     }
 
-    /** What it has said, once that is so many lines; the identity of a lease is hidden. */
+    /**
+ * Waits for this many output lines and returns them with lease IDs masked.
+ */
     List<String> said(int count) throws InterruptedException {
         var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
         if (!deadline.await(STEP, () -> lines.size() >= count)) {
@@ -101,7 +105,9 @@ final class Held implements AutoCloseable {
         return List.copyOf(lines);
     }
 
-    /** As a signal would. */
+    /**
+ * Stops the command as a signal would.
+ */
     @Override
     public void close() throws InterruptedException {
         ending.end();

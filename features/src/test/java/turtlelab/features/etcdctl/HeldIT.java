@@ -14,8 +14,7 @@ import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Thorough;
 
 /**
- * Debian's etcdctl and ours stand in the same queues for locks and offices, at an etcd and at a
- * node of ours: each lets the other in, and both say the same. They make mirrors of the same keys.
+ * Tests that Debian's etcdctl and ours share locks and elections, on etcd and on turtled: each hands over to the other, with the same output. They also mirror the same keys.
  */
 class HeldIT {
 
@@ -67,7 +66,9 @@ class HeldIT {
         }
     }
 
-    /** The second of both, when the first has had it and is gone. */
+    /**
+ * Returns the second command, after the first has held and released the lock.
+ */
     private static Held hold(String url, Held.Program first, Held.Program second) throws Exception {
         try (var holder = first.start(url, "lock", "mine")) {
             assertThat(holder.said(2)).containsExactly("mine/LEASE", "");

@@ -20,9 +20,7 @@ import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Streams;
 
 /**
- * A run of an etcdctl that goes on until it has said so many lines on both its streams: then its
- * input ends, and if that does not end it, it is ended. What it said and its exit code must be the
- * original's; the code of one that had to be ended is {@link #ENDED}.
+ * An etcdctl run that lasts until it has printed a given number of lines on stdout and stderr. Then its input is closed, and it is stopped if it does not exit. Output and exit code must match upstream's; a stopped run has the code {@link #ENDED}.
  */
 final class Lasting {
 
@@ -40,7 +38,9 @@ final class Lasting {
         this.err = new Said(enough);
     }
 
-    /** Counts lines, but for what the original's library says. */
+    /**
+ * A stream that counts lines, except the logs of upstream's client library.
+ */
     private static final class Said extends OutputStream {
         private final ByteArrayOutputStream all = new ByteArrayOutputStream();
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -66,7 +66,9 @@ final class Lasting {
         }
     }
 
-    /** Text, and then nothing until it is told to end. */
+    /**
+ * An input that supplies a text, then blocks until released.
+ */
     private static final class HeldInput extends InputStream {
         private final byte[] text;
         private final CountDownLatch end = new CountDownLatch(1);
@@ -159,15 +161,19 @@ final class Lasting {
         return lasting.ran(ended ? process.exitValue() : ENDED);
     }
 
-    /** Ends it with all that it started, which would else hold on to its streams. */
+    /**
+ * Stops the process and its descendants, which would otherwise keep its streams open.
+ */
     private static void end(Process process) throws InterruptedException {
-        if (process.isAlive()) { // else what it has said may not have been read yet
+        if (process.isAlive()) { // otherwise its output may not have been read yet
             process.descendants().forEach(ProcessHandle::destroyForcibly);
             process.destroyForcibly().waitFor();
         }
     }
 
-    /** What this JVM has started of the original and not ended. */
+    /**
+ * The upstream etcdctl processes that this JVM started and that still run.
+ */
     static List<String> leftBehind() {
         return ProcessHandle.current()
                 .descendants()
@@ -176,7 +182,9 @@ final class Lasting {
                 .toList();
     }
 
-    /** What reads lines ends with its input; what runs to its end has its time; nothing else. */
+    /**
+ * How long to wait for an exit, which only interactive and finite commands reach unaided.
+ */
     private static Duration ending(int lines, String input) {
         return lines == 0 || !input.isEmpty() ? LIMIT : Duration.ofMillis(50);
     }

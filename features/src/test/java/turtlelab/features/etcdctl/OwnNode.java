@@ -15,10 +15,14 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.tls.Tls;
 
-/** A fresh turtled of one member, on free ports of a loopback address. */
+/**
+ * A fresh single-member turtled on free loopback ports.
+ */
 record OwnNode(EtcdProcess process, String url) implements AutoCloseable {
 
-    /** What a fresh node does by itself takes three indexes of the v2 store. */
+    /**
+ * A fresh node's start-up uses three indexes of the v2 store.
+ */
     private static final long FRESH = 3;
 
     static OwnNode start(Path folder) throws InterruptedException {

@@ -23,8 +23,7 @@ import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Thorough;
 
 /**
- * The v2 commands that go on until they are ended, by Debian's etcdctl and by ours, at an etcd and
- * at a turtled with one history: what all four say must be equal to the letter.
+ * A differential test of the long-running v2 commands: Debian's etcdctl and ours must print identical output on an etcd and a turtled with the same history.
  */
 class V2WatchIT {
 
@@ -33,7 +32,9 @@ class V2WatchIT {
 
     @TempDir Path folder;
 
-    /** A command, and after how many lines it has been seen. */
+    /**
+ * A command, and the number of output lines to wait for.
+ */
     private record Line(int lines, String text) {
 
         static Line of(String text) {
@@ -60,7 +61,9 @@ class V2WatchIT {
         }
     }
 
-    /** What the four said. */
+    /**
+ * The output of the four client and server pairs.
+ */
     private record Four(Line line, Future<String> expected, List<Future<String>> others) {
 
         void compare(SoftAssertions softly) throws Exception {
@@ -105,7 +108,9 @@ class V2WatchIT {
                 others.stream().limit(Thorough.times(1, 3)).map(threads::submit).toList());
     }
 
-    /** Indexes 4 to 9, after what a fresh member does by itself. */
+    /**
+ * Writes indexes 4 to 9, which follow a fresh member's own writes.
+ */
     private static void write(String url) {
         for (var words :
                 List.of(

@@ -24,8 +24,7 @@ import turtlelab.ctl.RealEtcd;
 import turtlelab.join.base.Thorough;
 
 /**
- * The watches of {@code watching.txt} through Debian's etcdctl and through ours, at one real etcd
- * with one history: what both say, and how they end, must be equal to the letter.
+ * A differential test of the watches in {@code watching.txt}: Debian's etcdctl and ours must have identical output and exit codes on one real etcd.
  */
 class V3WatchIT {
 
@@ -36,7 +35,9 @@ class V3WatchIT {
 
     @TempDir Path folder;
 
-    /** A watch, and after how many lines it has been seen; {@code h}: help on stdout. */
+    /**
+ * A watch, and the number of output lines to wait for; {@code h}: help on stdout.
+ */
     private record Line(
             String lines, Map<String, String> environment, List<String> words, String input) {
 
@@ -73,7 +74,9 @@ class V3WatchIT {
         }
     }
 
-    /** What both said. */
+    /**
+ * The results of both clients.
+ */
     private record Both(String line, Ran theirs, Ran ours) {
         static Both of(Line line, String etcd, String watched) throws Exception {
             var theirs =
@@ -105,7 +108,9 @@ class V3WatchIT {
         }
     }
 
-    /** Which of them is told first is nobody's promise; each is told in its own order. */
+    /**
+ * Order is guaranteed within each watch, not between them.
+ */
     @Test
     void twoWatchesOfOneStreamAreEachToldInOrder() throws Exception {
         assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
@@ -158,12 +163,16 @@ class V3WatchIT {
         softly.assertAll();
     }
 
-    /** Without the identities, which differ from server to server. */
+    /**
+ * Masks the IDs, which differ between servers.
+ */
     private static Ran masked(Ran ran) {
         return new Ran(ran.exitCode(), ran.out().replaceAll("\\b\\d{16,20}\\b", "ID"), ran.err());
     }
 
-    /** It says too little, or nothing at all: it is ended all the same. */
+    /**
+ * A run that prints too little, or nothing, is still stopped.
+ */
     @Test
     void nothingGoesOnWhenARunOfTheOriginalWasGivenUp() throws Exception {
         assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");

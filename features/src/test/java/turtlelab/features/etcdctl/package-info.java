@@ -1,4 +1,6 @@
-/** Debian's etcdctl and ours, at the real etcd and at turtled: all four pairs say the same. */
+/**
+ * Differential tests: Debian's etcdctl and ours must print the same on real etcd and on turtled.
+ */
 @NullMarked
 package turtlelab.features.etcdctl;
 

@@ -9,7 +9,9 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.stage.Patience;
 
-/** What a watch has told, beside what the cluster holds. */
+/**
+ * Questions that compare a watch's events with the cluster's data.
+ */
 public final class TheChanges {
 
     private static final Pattern MODIFIED = Pattern.compile("\"ModRevision\" : (\\d+)");
@@ -19,9 +21,8 @@ public final class TheChanges {
     private TheChanges() {}
 
     /**
-     * Whether the actor was told as many changes as there were, each later than the one before:
-     * keys that were only put count their puts in their versions.
-     */
+ * Whether the actor received one event per change, in revision order. For keys that were only put, the version is the number of changes.
+ */
     public static Question<Boolean> areAllTold(String prefix) {
         return Question.about("all changes under '" + prefix + "' are told, once and in order")
                 .answeredBy(actor -> areAllTold(actor, prefix));
@@ -38,7 +39,9 @@ public final class TheChanges {
         return happened > 0 && told.size() == happened;
     }
 
-    /** All that the watch has written. */
+    /**
+ * The watch's output so far.
+ */
     public static Question<String> asTheyAreTold() {
         return Question.about("what the watch tells")
                 .answeredBy(actor -> UseATerminal.as(actor).running(WATCHING).said());

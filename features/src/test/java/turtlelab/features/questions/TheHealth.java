@@ -7,7 +7,9 @@ import turtlelab.features.abilities.RunTheLab;
 import turtlelab.labctl.lab.look.Health;
 import turtlelab.labctl.lab.look.NodeReport;
 
-/** How turtles are, seen from outside. */
+/**
+ * Questions about the health of nodes, as clients see it.
+ */
 public final class TheHealth {
 
     private TheHealth() {}
@@ -18,7 +20,9 @@ public final class TheHealth {
                         actor -> NodeReport.of(RunTheLab.as(actor).lab().live(), turtle).health());
     }
 
-    /** The turtles that are anything but healthy. */
+    /**
+ * The nodes that are not healthy.
+ */
     public static Question<List<String>> ofTheUnwell() {
         return Question.about("the turtles that are not healthy")
                 .answeredBy(

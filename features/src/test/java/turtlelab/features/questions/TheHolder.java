@@ -9,7 +9,9 @@ import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.join.base.Deadline;
 
-/** Who holds the lock that somebody asked for: who has it is told the name of its key. */
+/**
+ * Questions about who holds a lock. The holder's etcdctl prints the lock's key.
+ */
 public final class TheHolder {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -26,7 +28,9 @@ public final class TheHolder {
         return said.contains("/");
     }
 
-    /** Whether it stays with somebody else for so long. */
+    /**
+ * Whether the actor does not acquire the lock for this long.
+ */
     public static Question<Boolean> isNotMeFor(Duration length) {
         return Question.about("who asked waits for " + length)
                 .answeredBy(

@@ -9,7 +9,9 @@ import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.join.base.Deadline;
 
-/** Whether keys are there, looked at again and again; what gets no answer is no look. */
+/**
+ * Questions that poll whether keys exist; failed reads are ignored.
+ */
 public final class TheKeys {
 
     private static final int UNANSWERED = -1;
@@ -17,13 +19,17 @@ public final class TheKeys {
 
     private TheKeys() {}
 
-    /** Whether every look for so long finds all of them. */
+    /**
+ * Whether every read during this time finds all keys.
+ */
     public static Question<Boolean> stay(List<String> keys, Duration length) {
         return Question.about("%s stay for %s".formatted(keys, length))
                 .answeredBy(actor -> !isSeen(actor, keys, length, found -> found < keys.size()));
     }
 
-    /** Whether all go in this time, and no look finds one without the others. */
+    /**
+ * Whether all keys disappear in time, and no read finds only some of them.
+ */
     public static Question<Boolean> goTogether(List<String> keys, Duration limit) {
         return Question.about("%s go together within %s".formatted(keys, limit))
                 .answeredBy(actor -> isSeen(actor, keys, limit, found -> found == 0));

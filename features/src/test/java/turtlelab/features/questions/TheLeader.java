@@ -9,12 +9,16 @@ import turtlelab.features.stage.StagedLab;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.look.NodeReport;
 
-/** Who leads, by the word of the turtles themselves. */
+/**
+ * Questions about the leader, as the nodes report it.
+ */
 public final class TheLeader {
 
     private TheLeader() {}
 
-    /** The turtle that says that it leads. */
+    /**
+ * The node that reports itself as leader.
+ */
     public static Optional<NodeSpec> of(StagedLab lab) {
         return lab.turtles().stream()
                 .filter(turtle -> NodeReport.of(lab.live(), turtle).isLeader())

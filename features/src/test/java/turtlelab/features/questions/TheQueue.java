@@ -3,12 +3,16 @@ package turtlelab.features.questions;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.features.abilities.UseATerminal;
 
-/** Who stands at a lock: its holder and all who wait have a key each. */
+/**
+ * Questions about a lock's queue: the holder and each waiter have one key.
+ */
 public final class TheQueue {
 
     private TheQueue() {}
 
-    /** How many stand there; 0 while nobody answers. */
+    /**
+ * The queue's length; 0 if no node responds.
+ */
     public static Question<Long> at(String lock) {
         return Question.about("how many stand at the lock '%s'".formatted(lock))
                 .answeredBy(

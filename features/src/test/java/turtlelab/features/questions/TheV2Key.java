@@ -7,7 +7,9 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.SpeakV2;
 
-/** What the v2 API says, of keys and of what was done to them. */
+/**
+ * Questions about v2 keys and the outcome of v2 requests.
+ */
 public final class TheV2Key {
 
     private TheV2Key() {}
@@ -36,12 +38,16 @@ public final class TheV2Key {
                         });
     }
 
-    /** The value that was waited for. */
+    /**
+ * The value that the watch returned.
+ */
     public static Question<String> heardWithin(Duration limit) {
         return Question.about("what was heard").answeredBy(actor -> SpeakV2.as(actor).heard(limit));
     }
 
-    /** What the last request came to. */
+    /**
+ * The outcome of the last request.
+ */
     public static Question<String> told() {
         return Question.about("what was told").answeredBy(actor -> SpeakV2.as(actor).told());
     }

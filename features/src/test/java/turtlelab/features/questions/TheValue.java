@@ -11,17 +11,23 @@ import turtlelab.features.abilities.UseTheApi;
 import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.client.KeyValueClient.Consistency;
 
-/** What the cluster says a key holds. */
+/**
+ * Questions about the value of a key.
+ */
 public final class TheValue {
 
     private TheValue() {}
 
-    /** By a linearizable read at one turtle; empty when there is none, or no answer. */
+    /**
+ * A linearizable read on one node; empty if the key is missing or the read fails.
+ */
     public static Question<Optional<String>> of(String key, NodeSpec turtle) {
         return read(key, turtle, Consistency.LINEARIZABLE);
     }
 
-    /** By what one turtle has applied, which may be old. */
+    /**
+ * A serializable read on one node, which may be stale.
+ */
     public static Question<Optional<String>> storedOf(String key, NodeSpec turtle) {
         return read(key, turtle, Consistency.SERIALIZABLE);
     }

@@ -1,4 +1,6 @@
-/** What actors look at. */
+/**
+ * Screenplay questions: the state that actors check.
+ */
 @NullMarked
 package turtlelab.features.questions;
 

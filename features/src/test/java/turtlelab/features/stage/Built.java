@@ -8,8 +8,7 @@ import java.util.Set;
 import turtlelab.labctl.lab.Programs;
 
 /**
- * Programs of this source tree. Their first start builds and rehearses them, which takes longer
- * than what a scenario waits for, so that is done beforehand, once.
+ * The programs of this source tree. Their first start runs the build and AOT training, which would exceed a scenario's timeouts, so it is done once in advance.
  */
 public final class Built {
 

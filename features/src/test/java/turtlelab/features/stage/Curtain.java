@@ -22,15 +22,21 @@ import turtlelab.join.base.Thorough;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 
-/** What happens around every scenario: actors get their abilities; the lab goes at the very end. */
+/**
+ * Cucumber hooks that give actors their abilities and remove the labs at the end of the run.
+ */
 public final class Curtain {
 
-    /** The system property that says why no scenario of this process is to be played. */
+    /**
+ * The system property with the reason to skip all scenarios of this process.
+ */
     public static final String LEFT_OUT = "lab.left-out";
 
     private static final String NEEDS = "@needs-";
 
-    /** Both programs are rehearsed side by side, and each lab's warden starts from that. */
+    /**
+ * Runs the AOT training of both programs in parallel; each lab's fault daemon uses the result.
+ */
     @BeforeAll
     public static void buildThePrograms() {
         Built.program("labctl/bin/labctl");
@@ -56,7 +62,9 @@ public final class Curtain {
         Assumptions.assumeTrue(lacking.isEmpty(), () -> "skipped: " + lacking.orElse(""));
     }
 
-    /** A scenario tagged {@code @needs-pause} plays only where a driver can {@code PAUSE}. */
+    /**
+ * A scenario tagged {@code @needs-pause} runs only on drivers that support {@code PAUSE}.
+ */
     @Before(order = 1)
     public void theDriverCanDoIt(Scenario scenario) {
         var able =
@@ -92,7 +100,7 @@ public final class Curtain {
     }
 
     @Before(order = 2)
-    @SuppressWarnings("unchecked") // Serenity takes generic varargs and calls them safe nowhere.
+    @SuppressWarnings("unchecked") // Serenity takes generic varargs without declaring them safe.
     public void rise() {
         var stage = Stages.ofThisRun().enter();
         setTheStage(

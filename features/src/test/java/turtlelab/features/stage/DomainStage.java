@@ -24,8 +24,7 @@ import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.render.Progress;
 
 /**
- * A domain with a name server of its own, and the lab that finds itself by it: on addresses beside
- * those of the other scenarios, always as processes of this machine. Used by one thread.
+ * A fixture with a name server and a lab that uses it for DNS discovery. It always runs as local processes, on addresses separate from other scenarios. Not thread-safe.
  */
 public final class DomainStage implements AutoCloseable {
     public static final String DOMAIN = "lab.test";
@@ -38,7 +37,9 @@ public final class DomainStage implements AutoCloseable {
     private final DnsServer server;
     private Optional<DnsCluster> cluster = Optional.empty();
 
-    /** Opens the name server, which the second node sees so late. */
+    /**
+ * Starts the name server, whose records reach the second node with this delay.
+ */
     public DomainStage(Duration lateForTheSecond) {
         var misbehaviour =
                 new Misbehaviour(
@@ -82,12 +83,16 @@ public final class DomainStage implements AutoCloseable {
         return new Updates(server.address(), NodeRecords.name(DOMAIN), Optional.empty());
     }
 
-    /** DNS as it looks from an address. */
+    /**
+ * A resolver that queries from this address.
+ */
     public DnsJava dns(Optional<String> from) {
         return DnsJava.at(server.address(), from, LIMIT);
     }
 
-    /** What {@code labctl doctor} says about the domain. */
+    /**
+ * The findings of {@code labctl doctor} for the domain.
+ */
     public List<String> remarks() throws InterruptedException {
         return new Behind(DOMAIN, dns(Optional.empty()), LIMIT)
                 .look().stream().map(Behind.Remark::text).toList();

@@ -14,7 +14,9 @@ import turtlelab.join.elastic.Promotion;
 import turtlelab.join.elastic.Sources;
 import turtlelab.join.elastic.Strategy;
 
-/** A turtle that makes its own place in the lab's cluster, as {@code labctl join} does. */
+/**
+ * A helper that joins a node to the lab's cluster as {@code labctl join} does.
+ */
 public final class ElasticNewcomer {
     private static final Duration PROBE = Patience.ofSeconds(2);
     private static final Duration DEAD_AFTER = Duration.ofMillis(600);
@@ -27,7 +29,9 @@ public final class ElasticNewcomer {
         this.lab = lab;
     }
 
-    /** Makes a place for a turtle without data, if it may have one. */
+    /**
+ * Adds a member for a node without data, if the strategy allows it.
+ */
     public JoinResult join(NodeSpec turtle, String strategy, int mostMembers)
             throws InterruptedException {
         lab.recast(StagedLab.Cast.CHANGED);
@@ -44,7 +48,9 @@ public final class ElasticNewcomer {
         return new Joiner(seeds, request, Clock.SYSTEM, new Journal()).run();
     }
 
-    /** Starts it with what joining told, and gives it its vote when it has caught up. */
+    /**
+ * Starts the node with the join result, and promotes it once it has caught up.
+ */
     public void start(NodeSpec turtle, JoinResult.Join joined) throws InterruptedException {
         lab.live().createJoining(turtle, joined.initialCluster());
         lab.live().launch(turtle);

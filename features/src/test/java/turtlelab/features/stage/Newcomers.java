@@ -15,7 +15,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.Start;
 import turtlelab.labctl.render.Progress;
 
-/** Members that come and go while the cluster runs. */
+/**
+ * A helper that changes the membership of the running cluster.
+ */
 public final class Newcomers {
 
     private static final Duration ACCEPTED_WITHIN = Patience.ofSeconds(30);
@@ -47,13 +49,17 @@ public final class Newcomers {
         change(client -> client.addMember(url));
     }
 
-    /** Makes the turtle a member without a vote, though it does not run yet. */
+    /**
+ * Adds the node as a learner, without starting it.
+ */
     public void addLearner(NodeSpec turtle) throws InterruptedException {
         var url = live.urls(turtle).peer();
         change(client -> client.addLearner(url));
     }
 
-    /** Gives the turtle its vote, as soon as it has caught up. */
+    /**
+ * Promotes the learner once it has caught up.
+ */
     public void promote(NodeSpec turtle) throws InterruptedException {
         var id = id(turtle);
         change(client -> client.promoteMember(id));
@@ -74,7 +80,9 @@ public final class Newcomers {
                 .orElseThrow();
     }
 
-    /** A cluster that has just changed, or lost someone, refuses for some seconds: ask again. */
+    /**
+ * Retries: after a membership change or failure the cluster rejects changes for some seconds.
+ */
     private void change(Function<NodeClient, Answer<?>> change) throws InterruptedException {
         lab.recast(StagedLab.Cast.CHANGED);
         var client = live.client(lab.turtles().getFirst());
@@ -94,7 +102,9 @@ public final class Newcomers {
         }
     }
 
-    /** Starts a turtle that is a member already, with what the cluster says of its members. */
+    /**
+ * Starts a node that is already a member, with the cluster's member list.
+ */
     public void start(NodeSpec turtle) throws InterruptedException {
         var cluster =
                 lab.members().stream()

@@ -3,9 +3,7 @@ package turtlelab.features.stage;
 import java.time.Duration;
 
 /**
- * How long scenarios wait at most for what is to happen: as long as they say, times {@code
- * -Dlab.patience=N} where all is slower, as on emulated machines. How long something must stay as
- * it is does not change by it, nor what a cluster promises.
+ * The scaling of scenario timeouts by {@code -Dlab.patience=N}, for slow hosts such as emulated machines. It affects neither how long a condition must hold nor the cluster's guarantees.
  */
 public final class Patience {
 
@@ -13,7 +11,9 @@ public final class Patience {
 
     private Patience() {}
 
-    /** The limit for a wait that takes at most so long on an ordinary machine. */
+    /**
+ * Scales a timeout chosen for an ordinary host.
+ */
     public static Duration of(Duration limit) {
         return limit.multipliedBy(factor());
     }

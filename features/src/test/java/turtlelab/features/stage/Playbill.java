@@ -7,9 +7,7 @@ import org.junit.platform.engine.support.hierarchical.ParallelExecutionConfigura
 import org.junit.platform.engine.support.hierarchical.ParallelExecutionConfigurationStrategy;
 
 /**
- * Lets Cucumber play as many features at once as there are stages, and no more. JUnit's own pools
- * begin another feature whenever one waits for an answer. Features would then take turns on a
- * stage, and each would take down the lab that the other needs again.
+ * A JUnit strategy that runs at most one feature per lab slot. JUnit's own pools start another feature whenever one blocks; features would then alternate on a slot and remove each other's labs.
  */
 public final class Playbill implements ParallelExecutionConfigurationStrategy {
 
@@ -46,7 +44,9 @@ public final class Playbill implements ParallelExecutionConfigurationStrategy {
             return IDLE_SECONDS;
         }
 
-        /** A thread may wait though no other can take its place. */
+        /**
+ * Lets a thread block without a compensating thread.
+ */
         @Override
         public Predicate<ForkJoinPool> getSaturatePredicate() {
             return _ -> true;

@@ -13,17 +13,16 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFile;
 
 /**
- * What lab a stage plays in: the project's own, on addresses of its own so that a user's lab and
- * those of other stages are left alone (virtual machines are too costly for that: they are the
- * user's), with {@code -Dlab.engine} and {@code -Dlab.driver} on top.
- *
- * @param stage number of the stage among those of this run
+ * The lab configuration of a slot: the project's own, overridden by {@code -Dlab.engine} and {@code -Dlab.driver}. Its addresses avoid the user's lab and other slots, except with virtual machines, which are too costly and so are the user's.
+ * @param stage the slot's number in this run
  */
 record Script(int stage) {
 
     private static final int FIRST_NETWORK = 94;
 
-    /** Even an idle lab uses the processor, so a third one only slows two cores down. */
+    /**
+ * Even an idle lab uses CPU, so a third one only slows two cores down.
+ */
     private static final int USUAL_STAGES =
             Math.clamp(Runtime.getRuntime().availableProcessors(), 2, 3);
 
@@ -33,9 +32,8 @@ record Script(int stage) {
     private static final Set<String> OWN_LANS = Set.of(NetnsDriver.NAME, DockerDriver.NAME);
 
     /**
-     * How many labs there may be at once: namespaces, containers and machines exist once. The real
-     * etcd starts sooner than a JVM, and so needs fewer to be done as soon as ours.
-     */
+ * The number of parallel labs: one for namespaces, containers and machines. Real etcd starts faster than a JVM, so it needs fewer to finish in the same time.
+ */
     static int stages() {
         if (MOST_STAGES < 1) {
             throw new IllegalStateException("-Dlab.parallelism=" + MOST_STAGES + ": use 1 or more");

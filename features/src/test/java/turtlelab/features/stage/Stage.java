@@ -6,40 +6,50 @@ import turtlelab.drivers.api.MachineLost;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * Holds the one lab of a running scenario. Raising a lab takes seconds, so it stays for the next
- * scenario if that one asks for the same and this one can be healed; else it makes room. Used by
- * one thread at a time.
+ * A holder of the running scenario's lab. Creating a lab takes seconds, so it is reused if the next scenario needs the same one and it can be healed. Used by one thread at a time.
  */
 public final class Stage {
 
     private final Script script;
     private Optional<StagedLab> current = Optional.empty();
 
-    /** So many turtles are known to have machines. */
+    /**
+ * A node count known to have enough machines.
+ */
     private int roomy;
 
-    /** So many are known not to. */
+    /**
+ * A node count known to lack machines.
+ */
     private int crowded = Integer.MAX_VALUE;
 
-    /** What was said of the machine that is not there. */
+    /**
+ * The error message about the missing machine.
+ */
     private String lost = "";
 
     Stage(Script script) {
         this.script = script;
     }
 
-    /** The one that the scenario of this thread plays on. */
+    /**
+ * The slot of this thread's scenario.
+ */
     public static Stage theStage() {
         return Stages.ofThisRun().mine();
     }
 
-    /** The lab on stage. */
+    /**
+ * The current lab.
+ */
     public StagedLab lab() {
         return current.orElseThrow(
                 () -> new IllegalStateException("this scenario has raised no lab"));
     }
 
-    /** Puts a healthy lab of so many founding turtles on stage. */
+    /**
+ * Provides a healthy lab with this many initial members.
+ */
     public void raise(int turtles) throws InterruptedException {
         var wanted = StagedLab.Cast.founding(turtles);
         checkRoom(turtles);
@@ -48,7 +58,9 @@ public final class Stage {
         }
     }
 
-    /** Puts a healthy lab on stage that grew from one turtle to so many by adding members. */
+    /**
+ * Provides a healthy lab that grew from one member to this many.
+ */
     public void raiseGrown(int turtles) throws InterruptedException {
         checkRoom(turtles);
         if (!isKept(new StagedLab.Cast(turtles, true))) {
@@ -82,7 +94,7 @@ public final class Stage {
             }
             lab().heal();
             return true;
-        } catch (LabFailure _) { // what cannot be healed makes room for a fresh one
+        } catch (LabFailure _) { // a lab that cannot be healed is replaced
             return false;
         }
     }

@@ -26,7 +26,9 @@ import turtlelab.labctl.lab.action.Stop;
 import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.render.Progress;
 
-/** A lab that scenarios may break: real daemons, on addresses beside the user's own lab. */
+/**
+ * A lab of real daemons that scenarios may break, on addresses separate from the user's lab.
+ */
 public final class StagedLab {
 
     private static final Duration HEALTHY_WITHIN = Patience.ofSeconds(60);
@@ -59,7 +61,9 @@ public final class StagedLab {
         this.cast = cast;
     }
 
-    /** A lab as the project's {@code lab.yaml} and the system properties say, not yet raised. */
+    /**
+ * A lab configured by the project's {@code lab.yaml} and system properties, not yet created.
+ */
     static StagedLab planned(Script script, Cast cast) {
         var home = Programs.home().orElse(Path.of(".."));
         var folder = new LabFolder(script.folder(home));
@@ -74,7 +78,9 @@ public final class StagedLab {
         return live;
     }
 
-    /** Whether it is such a lab once it is healed. A founder that was replaced does as well. */
+    /**
+ * Whether the healed lab has this shape. A replaced initial member still counts.
+ */
     boolean canPlay(Cast wanted) {
         return cast.equals(wanted)
                 || (cast.equals(Cast.CHANGED)
@@ -88,7 +94,9 @@ public final class StagedLab {
         return names.equals(turtles().stream().map(NodeSpec::name).toList());
     }
 
-    /** Says that the lab is not what it was raised as. */
+    /**
+ * Records that the lab's shape has changed since its creation.
+ */
     void recast(Cast other) {
         cast = other;
     }
@@ -106,7 +114,9 @@ public final class StagedLab {
                 .orElseGet(() -> script.turtle(live.lab(), name));
     }
 
-    /** Strikes with a fault as `labctl fault add` takes it, to be undone by {@link #heal}. */
+    /**
+ * Injects a fault given in `labctl fault add` syntax; {@link #heal} undoes it.
+ */
     public void strike(String fault) throws InterruptedException {
         new Faults(live, Progress.silent()).add(Wish.parse(fault), true);
     }
@@ -124,7 +134,9 @@ public final class StagedLab {
         new Faults(live, Progress.silent()).heal(_ -> true);
     }
 
-    /** The members as the first turtle that answers knows them. */
+    /**
+ * The member list from the first node that responds.
+ */
     public List<Member> members() {
         return turtles().stream()
                 .flatMap(node -> live.client(node).members().found().stream())
@@ -136,10 +148,9 @@ public final class StagedLab {
     }
 
     /**
-     * Goes on only where there are as many machines as this lab has turtles.
-     *
-     * @throws MachineLost naming one that is not there
-     */
+ * Checks that every node has a machine.
+ * @throws MachineLost naming a missing one
+ */
     void checkMachines() throws InterruptedException {
         if (hasMachines()) {
             InParallel.forEach(
@@ -169,7 +180,9 @@ public final class StagedLab {
         }
     }
 
-    /** The machine of a turtle that is new to this lab may still have the data of the user's. */
+    /**
+ * The machine of a node that is new to this lab may still hold data of the user's lab.
+ */
     void emptyMachineOf(NodeSpec newcomer) throws InterruptedException {
         if (hasMachines() && !turtles().contains(newcomer)) {
             new Stop(live, Progress.silent(), DOWN_WITHIN).runOrKill(List.of(newcomer));
@@ -177,7 +190,9 @@ public final class StagedLab {
         }
     }
 
-    /** Nothing of the lab will be kept, and an end in order takes seconds. */
+    /**
+ * Kills the daemons: no data is kept, and a graceful stop takes seconds.
+ */
     private void endAtOnce() throws InterruptedException {
         InParallel.forEach(turtles(), node -> live.signal(node, Signal.KILL));
     }

@@ -6,8 +6,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.stream.IntStream;
 
 /**
- * The stages of a run, on which scenarios play side by side: most of a scenario's time is waiting.
- * A scenario has its stage for itself, and gets the one that was left last, whose lab may do.
+ * A pool of slots for running scenarios in parallel, since they mostly wait. A scenario gets exclusive use of the most recently released slot, whose lab may be reusable.
  */
 final class Stages {
 
@@ -26,7 +25,9 @@ final class Stages {
         return OF_THIS_RUN;
     }
 
-    /** Takes a stage for the scenario of this thread. {@link Playbill} sees that one is free. */
+    /**
+ * Acquires a slot for this thread's scenario. {@link Playbill} ensures that one is free.
+ */
     Stage enter() {
         var stage = free.pollFirst();
         if (stage == null) {
@@ -37,7 +38,9 @@ final class Stages {
         return stage;
     }
 
-    /** The stage that this thread's scenario has entered. */
+    /**
+ * The slot that this thread has acquired.
+ */
     Stage mine() {
         var stage = MINE.get();
         if (stage == null) {
@@ -46,7 +49,9 @@ final class Stages {
         return stage;
     }
 
-    /** Leaves the stage to the next scenario. */
+    /**
+ * Releases the slot for the next scenario.
+ */
     void leave() {
         var stage = MINE.get();
         if (stage != null) {

@@ -36,17 +36,20 @@ import turtlelab.labctl.lab.action.Start;
 import turtlelab.labctl.render.Progress;
 
 /**
- * A discovery service with one token, and nodes that know nothing but its URL: on addresses beside
- * those of the other scenarios, always as processes of this machine. Used by one thread.
+ * A fixture with a discovery service, one token, and nodes that know only its URL. It always runs as local processes, on addresses separate from other scenarios. Not thread-safe.
  */
 public final class TokenStage implements AutoCloseable {
-    /** Both engines may play at once. */
+    /**
+ * Both engines may run at once.
+ */
     private static final String ADDRESS =
             Script.engine() == Engine.TURTLED ? "127.0.92." : "127.0.93.";
 
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
-    /** Of a service that has just been opened in this process, beside other labs. */
+    /**
+ * For a service that has just started in this process while other labs run.
+ */
     private static final Duration FIRST_ANSWER_WITHIN = Patience.ofSeconds(20);
 
     private static final Duration HEALTHY_WITHIN = Duration.ofSeconds(60);
@@ -99,7 +102,9 @@ public final class TokenStage implements AutoCloseable {
         return new NodeSpec("turtle" + number, ADDRESS + number, "10.0.92." + number);
     }
 
-    /** One more node knocks, by a strategy; it is started when it gets a place. */
+    /**
+ * Joins one more node with this strategy, and starts it if it is admitted.
+ */
     public JoinResult join(String strategy, int room) throws InterruptedException {
         var node = node(lab.lab().nodes().size() + 1);
         var own =
@@ -131,9 +136,8 @@ public final class TokenStage implements AutoCloseable {
     }
 
     /**
-     * How many members have started and vote: as soon as they are so many, and otherwise when the
-     * time is over. Each member of etcd 3.4 tells what has come to itself.
-     */
+ * The number of started voting members, once it is as expected or the wait times out. An etcd 3.4 member reports only its local view.
+ */
     public long voters(int expected) throws IOException, ClusterRefused, InterruptedException {
         var begin = Clock.SYSTEM.nanos();
         var voters = voters();

@@ -20,14 +20,18 @@ import java.util.stream.Stream;
 import turtlelab.ctl.EtcdctlMain;
 import turtlelab.join.base.Streams;
 
-/** A command line of labctl's etcdctl that runs, or has ended. */
+/**
+ * A running or finished invocation of labctl's etcdctl.
+ */
 public final class Typed {
 
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
     private static final Duration LIMIT = Patience.ofSeconds(20);
     private static final Duration ANSWERED_WITHIN = Patience.ofSeconds(5);
 
-    /** A process of Java may need a while to say its first word on a busy machine. */
+    /**
+ * A JVM may be slow to start on a busy host.
+ */
     private static final String SLOWLY = "--command-timeout=20s";
 
     private final ByteArrayOutputStream said = new ByteArrayOutputStream();
@@ -52,7 +56,9 @@ public final class Typed {
         return typed;
     }
 
-    /** Runs in a process of its own, which can die without a word. */
+    /**
+ * Runs in a separate process, which can be killed without cleanup.
+ */
     public static Typed apart(List<String> toTheLab, String... words) {
         var typed = new Typed();
         var program = Built.program("labctl/bin/etcdctl");
@@ -87,7 +93,7 @@ public final class Typed {
         try {
             process.getInputStream().transferTo(said);
             end.complete(process.waitFor());
-        } catch (IOException e) { // it was killed while it spoke
+        } catch (IOException e) { // killed while writing
             end.completeExceptionally(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -100,18 +106,24 @@ public final class Typed {
         return said.toString(UTF_8);
     }
 
-    /** Waits for its end: what it wrote, when it could do what it was to do. */
+    /**
+ * Waits for it to exit; returns its output if it succeeded.
+ */
     public Optional<String> result() {
         return exitCode() == 0 ? Optional.of(said()) : Optional.empty();
     }
 
-    /** Ends it in order, so that it gives back what it holds. */
+    /**
+ * Stops it gracefully, so that it releases what it holds.
+ */
     public void stop() {
         interrupt.run();
         exitCode();
     }
 
-    /** Ends it at once. */
+    /**
+ * Kills it.
+ */
     public void kill() {
         death.run();
     }

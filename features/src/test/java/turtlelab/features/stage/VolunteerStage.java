@@ -21,13 +21,14 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 
 /**
- * Hosts of an automatic cluster, processes on addresses of their own. They stay for the next
- * scenario as long as all of them live. Used by one thread.
+ * A fixture of automatic-cluster hosts, each a process on its own address. They are reused by the next scenario while all are running. Not thread-safe.
  */
 public final class VolunteerStage {
     private static final VolunteerStage THE_STAGE = new VolunteerStage();
 
-    /** Data and logs, for a look at them; gone with the next hosts, or with the build. */
+    /**
+ * Data and logs, kept for inspection until the next hosts start or the build is cleaned.
+ */
     private static final Path FOLDER = Path.of("target", "volunteers").toAbsolutePath();
 
     private static final int ENDING_SECONDS = 20;
@@ -41,7 +42,9 @@ public final class VolunteerStage {
         return THE_STAGE;
     }
 
-    /** Starts hosts, unless the same number runs already; then only the size is asked for. */
+    /**
+ * Starts the hosts; if that many already run, only sets the target size.
+ */
     public void raise(int count, int size) throws IOException, InterruptedException {
         if (hosts.size() == count && hosts.values().stream().allMatch(Process::isAlive)) {
             cluster().size(size);
@@ -88,7 +91,9 @@ public final class VolunteerStage {
                 .toList();
     }
 
-    /** The cluster behind those that live. */
+    /**
+ * The cluster, reached through the running hosts.
+ */
     public AutoCluster cluster() {
         return new AutoCluster(clients());
     }
@@ -101,7 +106,9 @@ public final class VolunteerStage {
                 .toList();
     }
 
-    /** Writes into the key that anybody may write. */
+    /**
+ * Writes the size key directly, as any client can.
+ */
     public void write(String size) throws IOException, ClusterRefused {
         keys().put(AutoKeys.SIZE_2016, size, 0);
     }
@@ -110,7 +117,9 @@ public final class VolunteerStage {
         return new KeySpace(new Cluster(clients(), LIMIT));
     }
 
-    /** SIGKILL for the host whose member leads; its name. */
+    /**
+ * Sends SIGKILL to the leader's host and returns its name.
+ */
     public String killLeader() throws IOException, ClusterRefused, InterruptedException {
         var cluster = new Cluster(clients(), LIMIT);
         var leader = cluster.status().leader();
@@ -128,7 +137,9 @@ public final class VolunteerStage {
         return name;
     }
 
-    /** Ends all of them. */
+    /**
+ * Stops all hosts.
+ */
     public void clear() throws InterruptedException {
         hosts.values().forEach(Process::destroyForcibly);
         for (var process : hosts.values()) {

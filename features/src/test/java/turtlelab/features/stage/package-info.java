@@ -1,4 +1,6 @@
-/** Raises labs, heals them between scenarios, takes them down at the end. */
+/**
+ * Fixtures that create labs, heal them between scenarios and remove them at the end.
+ */
 @NullMarked
 package turtlelab.features.stage;
 

@@ -17,7 +17,9 @@ import turtlelab.join.base.Deadline;
 import turtlelab.join.srv.DnsFailure;
 import turtlelab.join.srv.SrvEndpoints;
 
-/** Sentences about clusters that find themselves in DNS; one object serves one scenario. */
+/**
+ * Steps for DNS discovery; one instance per scenario.
+ */
 public final class DnsSteps {
     private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 

@@ -22,7 +22,9 @@ import turtlelab.labctl.fault.Means;
 import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.lab.look.Health;
 
-/** Sentences about what breaks, and how it heals. */
+/**
+ * Steps that inject and heal faults.
+ */
 public final class FaultSteps {
 
     private Optional<NodeSpec> oldLeader = Optional.empty();
@@ -58,8 +60,8 @@ public final class FaultSteps {
     }
 
     /**
-     * A scenario whose fault this driver or engine cannot have is skipped, with labctl's reason.
-     */
+ * Skips the scenario, with labctl's reason, if the driver or engine does not support the fault.
+ */
     @When("the fault {string} is injected")
     @When("the fault {string} strikes")
     public void strikes(String fault) {

@@ -13,7 +13,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.tasks.JoinTheCluster;
 
-/** Sentences about turtles that make their own place in a cluster. */
+/**
+ * Steps for nodes that add themselves to a cluster.
+ */
 public final class JoinSteps {
     private static final String REFUSAL = "why joining was refused";
 

@@ -19,7 +19,9 @@ import turtlelab.features.questions.TheValue;
 import turtlelab.features.stage.Patience;
 import turtlelab.features.tasks.Put;
 
-/** Sentences about keys and what is promised for them. */
+/**
+ * Steps for keys and their guarantees.
+ */
 public final class KvSteps {
 
     private static final Duration SOON = Patience.ofSeconds(10);

@@ -17,7 +17,9 @@ import turtlelab.features.questions.TheVerdict;
 import turtlelab.features.stage.Stage;
 import turtlelab.labctl.lab.look.Health;
 
-/** Sentences about the lab as a whole and the health of its turtles. */
+/**
+ * Steps for the lab as a whole and the health of its nodes.
+ */
 public final class LabSteps {
 
     @Given("a healthy lab of {int} turtle(s)")

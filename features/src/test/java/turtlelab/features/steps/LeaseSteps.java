@@ -13,7 +13,9 @@ import net.serenitybdd.screenplay.Actor;
 import turtlelab.features.questions.TheKeys;
 import turtlelab.features.tasks.Lease;
 
-/** Sentences about leases, and the keys that live on them. */
+/**
+ * Steps for leases and their keys.
+ */
 public final class LeaseSteps {
 
     @Given("{client} has put {string} and {string} under a lease of {int} seconds")

@@ -14,7 +14,9 @@ import turtlelab.features.questions.TheQueue;
 import turtlelab.features.stage.Patience;
 import turtlelab.features.tasks.Lock;
 
-/** Sentences about who holds a lock, and who waits for it. */
+/**
+ * Steps for acquiring and waiting for locks.
+ */
 public final class LockSteps {
 
     private static final Duration SOON = Patience.ofSeconds(15);
@@ -36,7 +38,9 @@ public final class LockSteps {
         client.attemptsTo(Lock.askedFor(name));
     }
 
-    /** His request has arrived: what happens from now on happens to one who waits. */
+    /**
+ * Returns once the request is queued, so later steps affect a waiting client.
+ */
     @Given("{client} waits for the lock {string}")
     public void waitsFor(Actor client, String name) {
         client.attemptsTo(Lock.askedFor(name));

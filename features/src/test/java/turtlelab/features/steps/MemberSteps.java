@@ -9,7 +9,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.tasks.Break;
 import turtlelab.features.tasks.ChangeMembers;
 
-/** Sentences about members that come and go. */
+/**
+ * Steps for membership changes.
+ */
 public final class MemberSteps {
 
     @When("the member {turtle} is added")

@@ -12,7 +12,9 @@ import turtlelab.features.stage.TokenStage;
 import turtlelab.join.cluster.ClusterRefused;
 import turtlelab.join.elastic.JoinResult;
 
-/** Sentences about nodes that know a discovery URL alone; one object serves one scenario. */
+/**
+ * Steps for nodes that know only a discovery URL; one instance per scenario.
+ */
 public final class TokenSteps {
     private Optional<TokenStage> stage = Optional.empty();
     private Optional<JoinResult> last = Optional.empty();

@@ -14,7 +14,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.questions.TheV2Key;
 import turtlelab.features.tasks.V2;
 
-/** Sentences about keys of the v2 API. */
+/**
+ * Steps for keys of the v2 API.
+ */
 public final class V2Steps {
 
     @Given("{client} has set {string} = {string} at {turtle}")

@@ -24,7 +24,9 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.features.stage.Patience;
 import turtlelab.join.cluster.ClusterRefused;
 
-/** Sentences about hosts that volunteer. */
+/**
+ * Steps for the hosts of an automatic cluster.
+ */
 public final class VolunteerSteps {
     private static final String KILLED = "the killed host";
 
@@ -86,7 +88,9 @@ public final class VolunteerSteps {
                                 .milliseconds());
     }
 
-    /** Those that are left would be of no use to anybody, and keep the machine busy. */
+    /**
+ * The remaining hosts cannot be reused and would only consume CPU.
+ */
     @After("@uses-up-its-hosts")
     public void whatIsUsedUpMakesRoom() throws InterruptedException {
         theHosts().clear();

@@ -18,7 +18,9 @@ import turtlelab.features.stage.Patience;
 import turtlelab.features.tasks.Put;
 import turtlelab.features.tasks.Watch;
 
-/** Sentences about who watches, and what is told. */
+/**
+ * Steps for watches and their events.
+ */
 public final class WatchSteps {
 
     private static final Duration SOON = Patience.ofSeconds(15);

@@ -8,7 +8,9 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.stage.Patience;
 import turtlelab.features.stage.Stage;
 
-/** The nouns of our sentences, and who says them. */
+/**
+ * The Cucumber parameter types of the steps, and the operator actor.
+ */
 public final class Words {
 
     /** A client of the cluster, by a first name. */
@@ -17,13 +19,17 @@ public final class Words {
         return OnStage.theActorCalled(name);
     }
 
-    /** A node of the lab on stage. */
+    /**
+ * A node of the current lab.
+ */
     @ParameterType("turtle[1-9]")
     public NodeSpec turtle(String name) {
         return Stage.theStage().lab().turtle(name);
     }
 
-    /** The longest wait for something to happen, {@link Patience} included. */
+    /**
+ * A timeout, scaled by {@link Patience}.
+ */
     @ParameterType("([0-9]+) seconds?")
     public Duration limit(String seconds) {
         return Patience.ofSeconds(Long.parseLong(seconds));

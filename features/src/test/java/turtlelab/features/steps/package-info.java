@@ -1,4 +1,6 @@
-/** Sentences to tasks and questions, one line each. */
+/**
+ * Cucumber step definitions, which delegate to tasks and questions.
+ */
 @NullMarked
 package turtlelab.features.steps;
 

@@ -9,7 +9,9 @@ import turtlelab.features.stage.StagedLab;
 import turtlelab.labctl.fault.Kill;
 import turtlelab.labctl.fault.Pause;
 
-/** Faults, and their end. All are undone before the next scenario. */
+/**
+ * Tasks that inject and heal faults. All faults are healed before the next scenario.
+ */
 public final class Break {
 
     private Break() {}
@@ -30,7 +32,9 @@ public final class Break {
                 "{0} pauses " + turtle.name(), lab -> new Pause(lab.live(), turtle).strike());
     }
 
-    /** In the words of `labctl fault add`. */
+    /**
+ * Injects a fault given in `labctl fault add` syntax.
+ */
     public static Performable with(String fault) {
         return Operation.on("{0} strikes: " + fault, lab -> lab.strike(fault));
     }
@@ -40,7 +44,9 @@ public final class Break {
         return Operation.on("{0} heals the lab", StagedLab::heal);
     }
 
-    /** An act on the lab that may be interrupted. */
+    /**
+ * An interruptible operation on the lab.
+ */
     interface Operation {
         void run(StagedLab lab) throws InterruptedException;
 

@@ -6,7 +6,9 @@ import turtlelab.drivers.exec.CommandFailed;
 import turtlelab.features.stage.Newcomers;
 import turtlelab.features.stage.StagedLab;
 
-/** Members come, go, and lose their disks. */
+/**
+ * Tasks that add, remove and wipe members.
+ */
 public final class ChangeMembers {
 
     private ChangeMembers() {}
@@ -50,7 +52,9 @@ public final class ChangeMembers {
                 lab -> new Newcomers(lab).forget(turtle));
     }
 
-    /** Starts a turtle that is expected to refuse: nobody waits for its health. */
+    /**
+ * Starts a node that is expected to fail, without waiting for its health.
+ */
     public static Performable byLaunching(NodeSpec turtle) {
         return Break.Operation.on("{0} starts " + turtle.name(), lab -> launch(lab, turtle));
     }
@@ -59,7 +63,7 @@ public final class ChangeMembers {
         try {
             lab.live().launch(turtle);
         } catch (CommandFailed _) {
-            // Where systemd starts it, it is told at once that it has ended.
+            // Under systemd, the launch itself reports that the daemon exited.
         }
     }
 }

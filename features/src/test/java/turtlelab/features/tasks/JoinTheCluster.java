@@ -8,12 +8,16 @@ import turtlelab.features.stage.ElasticNewcomer;
 import turtlelab.join.elastic.JoinRequest;
 import turtlelab.join.elastic.JoinResult;
 
-/** A turtle makes its own place in the cluster, or is refused one. */
+/**
+ * Tasks in which a node adds itself to the cluster or is rejected.
+ */
 public final class JoinTheCluster {
 
     private JoinTheCluster() {}
 
-    /** Joins, starts, and gets its vote. */
+    /**
+ * Joins, starts and is promoted.
+ */
     public static Performable as(NodeSpec turtle, String strategy) {
         return Break.Operation.on(
                 "{0} lets %s join by %s".formatted(turtle.name(), strategy),

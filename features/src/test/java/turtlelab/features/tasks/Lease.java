@@ -8,12 +8,16 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.UseATerminal;
 
-/** Takes a lease, and does with it what one does. */
+/**
+ * Tasks that grant, keep alive and revoke a lease.
+ */
 public final class Lease {
 
     private Lease() {}
 
-    /** Keys that live no longer than a lease. */
+    /**
+ * Grants a lease and attaches these keys.
+ */
     public static Performable of(Duration length, List<String> keys) {
         return Task.where(
                 "{0} puts %s under a lease of %s".formatted(keys, length),
@@ -35,7 +39,9 @@ public final class Lease {
                 });
     }
 
-    /** Nobody keeps it alive from now on. */
+    /**
+ * Stops the keepalives.
+ */
     public static Performable leftAlone() {
         return Task.where(
                 "{0} keeps the lease alive no longer",

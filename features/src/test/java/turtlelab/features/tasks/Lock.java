@@ -7,7 +7,9 @@ import net.serenitybdd.screenplay.Performable;
 import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.UseATerminal;
 
-/** Asks for a lock, which is then held until it is given back. */
+/**
+ * Tasks that request and release a lock.
+ */
 public final class Lock {
 
     private Lock() {}
@@ -18,7 +20,9 @@ public final class Lock {
                 actor -> UseATerminal.as(actor).begin(LOCKING, "lock", name));
     }
 
-    /** From a program of its own, which may die. */
+    /**
+ * Requests the lock from a separate process, which can be killed.
+ */
     public static Performable askedForApart(String name, Duration missedAfter) {
         var ttl = "--ttl=" + missedAfter.toSeconds();
         return Task.where(
@@ -31,7 +35,9 @@ public final class Lock {
                 "{0} gives the lock back", actor -> UseATerminal.as(actor).running(LOCKING).stop());
     }
 
-    /** The program that asked is killed: it gives nothing back. */
+    /**
+ * Kills the requesting process, so it releases nothing.
+ */
     public static Performable deathOfWhoAsked() {
         return Task.where("{0} dies", actor -> UseATerminal.as(actor).running(LOCKING).kill());
     }

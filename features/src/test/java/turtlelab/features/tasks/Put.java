@@ -10,7 +10,9 @@ import turtlelab.features.stage.StagedLab;
 import turtlelab.join.base.Deadline;
 import turtlelab.labctl.client.Answer;
 
-/** Puts a value, at any turtle or at a certain one, and remembers what was acknowledged. */
+/**
+ * A task that puts a value on any node or a given one, and records acknowledged writes.
+ */
 public final class Put {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -27,7 +29,9 @@ public final class Put {
         return new Put(key, value);
     }
 
-    /** Insists, at one turtle after the other, until it is acknowledged; bounded. */
+    /**
+ * Retries on each node in turn until the put is acknowledged or times out.
+ */
     public Performable within(Duration limit) {
         return Task.where(
                 "{0} puts '%s' = '%s'".formatted(key, value),

@@ -13,8 +13,7 @@ import turtlelab.labctl.client.KeyValueClient.Consistency;
 import turtlelab.labctl.fault.Pause;
 
 /**
- * Asks a paused turtle for a linearizable read and lets it go on while the question waits at its
- * door: a turtle that still believes in its old leadership would answer at once, from the past.
+ * A task that sends a linearizable read to a paused node and resumes it while the request is queued. A node that trusted its old leadership would return stale data.
  */
 public final class ReadAcrossAPause {
 

@@ -7,7 +7,9 @@ import net.serenitybdd.screenplay.Task;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.SpeakV2;
 
-/** What people do with keys of the v2 API, at one turtle; what they are told is remembered. */
+/**
+ * Tasks that send v2 requests to one node and record the outcome.
+ */
 public final class V2 {
 
     private V2() {}
@@ -16,7 +18,9 @@ public final class V2 {
         return ask("sets %s".formatted(key), turtle, "PUT", key, parameter("value", value));
     }
 
-    /** Sets a key that goes away by itself. */
+    /**
+ * Sets a key with a TTL.
+ */
     public static Performable setFor(int seconds, String key, String value, NodeSpec turtle) {
         var form = parameter("value", value) + "&ttl=" + seconds;
         return ask("sets %s for a while".formatted(key), turtle, "PUT", key, form);
@@ -27,7 +31,9 @@ public final class V2 {
         return ask("replaces %s".formatted(key), turtle, "PUT", key, form);
     }
 
-    /** Adds a key under a number higher than all before. */
+    /**
+ * Creates an in-order key.
+ */
     public static Performable add(String value, String directory, NodeSpec turtle) {
         var form = parameter("value", value);
         return ask("adds to %s".formatted(directory), turtle, "POST", directory, form);
@@ -48,7 +54,9 @@ public final class V2 {
                 actor -> SpeakV2.as(actor).await(turtle, key, ""));
     }
 
-    /** Asks for the last change, which is over. */
+    /**
+ * Watches from the last change, which is in the past.
+ */
     public static Performable askForTheLastChange(String key, NodeSpec turtle) {
         return Task.where(
                 "{0} asks %s for the last change of %s".formatted(turtle.name(), key),

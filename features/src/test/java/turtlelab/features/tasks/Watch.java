@@ -8,19 +8,25 @@ import net.serenitybdd.screenplay.Task;
 import turtlelab.features.abilities.UseATerminal;
 import turtlelab.features.questions.TheChanges;
 
-/** Begins to watch keys. */
+/**
+ * Tasks that start watches.
+ */
 public final class Watch {
 
     private Watch() {}
 
-    /** What comes behind the newest revision; seen at any turtle. */
+    /**
+ * Watches for changes after the latest revision, on any node.
+ */
     public static Performable fromNow(String prefix) {
         return Task.where(
                 "{0} watches '%s'".formatted(prefix),
                 actor -> watch(actor, prefix, TheChanges.newestRevision(actor) + 1));
     }
 
-    /** Everything that ever happened. */
+    /**
+ * Watches from the first revision.
+ */
     public static Performable fromTheBeginning(String prefix) {
         return Task.where(
                 "{0} watches '%s' from the beginning".formatted(prefix),
@@ -32,7 +38,9 @@ public final class Watch {
         UseATerminal.as(actor).begin(WATCHING, "watch", prefix, "--prefix", from, "-w", "fields");
     }
 
-    /** Takes away every revision but the newest. */
+    /**
+ * Compacts up to the latest revision.
+ */
     public static Performable forgettingThePast() {
         return Task.where(
                 "{0} compacts the past",

@@ -1,4 +1,6 @@
-/** What actors do. */
+/**
+ * Screenplay tasks: the actions that actors perform.
+ */
 @NullMarked
 package turtlelab.features.tasks;
 

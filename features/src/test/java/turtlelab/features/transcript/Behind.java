@@ -11,8 +11,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
 /**
- * A command that goes on behind the shell. What it prints would come between other answers, so it
- * goes to a file; and it has the time to get ready that a person needs to type on.
+ * A background shell command. Its output goes to a file so that it does not mix with that of other commands, and it gets time to start, as it would while a person types.
  */
 record Behind(Path scratch) {
 
@@ -25,7 +24,9 @@ record Behind(Path scratch) {
         return AND.matcher(command).matches();
     }
 
-    /** Waits until it has said what is shown or, when nothing is, until it is silent again. */
+    /**
+ * Waits for the expected output or, if there is none, until the output stops.
+ */
     Terminal.Answer type(String command, Shown shown, Terminal terminal) throws IOException {
         var file = Files.createTempFile(scratch, "behind", ".log");
         var answer = terminal.type("{ %s\n} </dev/null >'%s' 2>&1".formatted(command, file));
@@ -51,7 +52,9 @@ record Behind(Path scratch) {
         }
     }
 
-    /** Whether something was said, and nothing more since the last question. */
+    /**
+ * A check that there is output and that it has not grown since the last poll.
+ */
     private static final class Silence {
 
         private final Path file;

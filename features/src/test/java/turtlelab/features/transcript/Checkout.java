@@ -7,7 +7,9 @@ import java.util.TreeSet;
 /** The project's folder, as Git sees it. */
 record Checkout(Path folder) {
 
-    /** Whatever is not as it was committed, files that Git ignores included. */
+    /**
+ * The files that differ from the commit, including ignored ones.
+ */
     TreeSet<String> extras() throws IOException {
         var git =
                 new ProcessBuilder("git", "status", "--porcelain", "--ignored")

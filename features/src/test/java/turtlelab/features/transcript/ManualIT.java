@@ -14,8 +14,7 @@ import turtlelab.features.stage.Built;
 import turtlelab.labctl.lab.Programs;
 
 /**
- * Every command of README.md and docs, typed as it stands there. Takes longer than a build may:
- * {@code .ci/manual [PAGE...]} plays it.
+ * A test that runs every command of README.md and docs verbatim. It is too slow for the build: run {@code .ci/manual [PAGE...]}.
  */
 class ManualIT {
 
@@ -31,7 +30,9 @@ class ManualIT {
         Built.program("labctl/bin/etcdctl");
     }
 
-    /** Those that are asked for, or all. */
+    /**
+ * The selected pages, or all.
+ */
     static Stream<String> pages() throws IOException {
         var asked = System.getProperty("manual.pages", "");
         if (!asked.isBlank()) return Stream.of(asked.strip().split("[,\\s]+"));

@@ -9,20 +9,28 @@ import turtlelab.drivers.Drivers;
 import turtlelab.drivers.api.Tools;
 import turtlelab.drivers.netns.NetnsDriver;
 
-/** What a session asks of a machine, as {@code <!-- needs root -->} in the line before it says. */
+/**
+ * A host requirement of a console block, declared above it as in {@code <!-- needs root -->}.
+ */
 enum Need {
     ROOT,
     /** Containers, whose daemon must be in the page's own network. */
     DOCKER,
     /** Virtual machines, clouds and images: half an hour and gigabytes. */
     MACHINES,
-    /** A build within the build that plays the page. */
+    /**
+ * A nested build within the build that tests the page.
+ */
     MAVEN,
-    /** The real one. */
+    /**
+ * Real etcd.
+ */
     ETCD,
     PATRONI;
 
-    /** The system property with those that are played because somebody asks for them. */
+    /**
+ * The system property that lists the requirements to opt in to.
+ */
     private static final String ASKED = "manual.with";
 
     static Need of(String word) {
@@ -32,7 +40,9 @@ enum Need {
                 .orElseThrow(() -> new IllegalArgumentException("no page can need: " + word));
     }
 
-    /** What this machine lacks for it; empty when it lacks nothing. */
+    /**
+ * The reason why this host does not meet it; empty if it does.
+ */
     Optional<String> lacking(Map<String, String> environment) {
         return switch (this) {
             case ROOT -> Drivers.lacking(NetnsDriver.NAME, environment);

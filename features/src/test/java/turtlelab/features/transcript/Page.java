@@ -6,10 +6,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The sessions of one page of the manual, which are its fenced blocks marked {@code console}. A
- * line {@code $ COMMAND} is typed, together with those that continue it: behind a {@code \} at a
- * line's end, or begun by {@code >}. The lines under it show what is printed.
- *
+ * The fenced {@code console} blocks of one page of the manual. A line {@code $ COMMAND} is run together with its continuation lines, which follow a trailing {@code \} or begin with {@code >}. The lines below it are the expected output.
  * @param name its path in the project
  */
 record Page(String name, List<Exchange> exchanges) {
@@ -19,18 +16,16 @@ record Page(String name, List<Exchange> exchanges) {
     private static final String PROMPT = "$ ";
 
     /**
-     * One command, and what is shown under it.
-     *
-     * @param line where it stands on the page
-     * @param need what its block asks of a machine
-     */
+ * One command and its expected output.
+ * @param line its line number
+ * @param need its block's host requirement
+ */
     record Exchange(int line, Optional<Need> need, String command, List<String> shown) {}
 
     /**
-     * Reads a page.
-     *
-     * @throws IllegalArgumentException naming the line that no session can have
-     */
+ * Parses a page.
+ * @throws IllegalArgumentException naming an invalid line
+ */
     static Page of(String name, String text) {
         var lines = text.lines().toList();
         var exchanges = new ArrayList<Exchange>();

@@ -5,14 +5,15 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Places in a written line that stand for something else; all around them is meant word for word.
- *
- * @param written how such a place looks
- * @param meaning the regular expression that it stands for
+ * The placeholders in an expected line; all other text is literal.
+ * @param written the placeholder syntax
+ * @param meaning the regular expression that a placeholder stands for
  */
 record Places(Pattern written, Function<MatchResult, String> meaning) {
 
-    /** A regular expression for what the line may be. */
+    /**
+ * Converts an expected line to a regular expression.
+ */
     String patternOf(String line) {
         var places = written.matcher(line);
         var pattern = new StringBuilder();

@@ -16,16 +16,16 @@ import turtlelab.features.stage.Patience;
 import turtlelab.features.transcript.Page.Exchange;
 
 /**
- * Types all that a page of the manual says into one shell, in the project's folder, as somebody who
- * has just begun would. Nothing may be left of it: no process, no lab, no file.
- *
- * @param scratch where what runs behind the shell writes to
+ * A runner that executes a manual page in one shell in the project directory, as a new user would. The page must leave no process, lab or file behind.
+ * @param scratch the directory for the output of background jobs
  */
 record Player(Path project, Path scratch) {
 
     private static final Duration LIMIT = Patience.ofSeconds(120);
 
-    /** Where this machine keeps Java and containers, and what makes short lives short. */
+    /**
+ * The inherited variables: where Java and containers are, and tuning for short-lived processes.
+ */
     private static final Set<String> KEPT =
             Set.of(
                     "HOME",
@@ -105,7 +105,9 @@ record Player(Path project, Path scratch) {
         return environment;
     }
 
-    /** All processes have ended with their shell; a lab that is still written down goes, too. */
+    /**
+ * Removes any lab that is still recorded; all processes have exited with their shell.
+ */
     private void clear() throws IOException {
         if (Files.exists(project.resolve(".lab"))) {
             try (var terminal = Terminal.strict(project, environment(), LIMIT)) {

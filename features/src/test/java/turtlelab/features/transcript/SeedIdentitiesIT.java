@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.base.Thorough;
 
-/** The second seed's last listing as it was printed, by Debian's etcdctl and by ours. */
+/**
+ * A test that reproduces the second seed's last listing, with Debian's etcdctl and ours.
+ */
 class SeedIdentitiesIT {
 
     @TempDir Path folder;

@@ -18,11 +18,10 @@ import turtlelab.join.base.Thorough;
 import turtlelab.labctl.lab.Engine;
 
 /**
- * The seeds' walks word for word, on their own addresses, so with their own member IDs: on our node
- * and on the real etcd, by Debian's etcdctl and by ours.
+ * Tests that replay the seeds' walkthroughs verbatim, on their addresses and so with their member IDs: on turtled and real etcd, with Debian's etcdctl and ours.
  */
 @ParameterizedClass
-@MethodSource("turtlelab.features.transcript.Walk#engines")
+@MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
 @Execution(ExecutionMode.CONCURRENT)
 class SeedTranscriptsIT {
 

@@ -5,9 +5,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What a page shows under a command. A {@code …} stands for anything: within a line for some of it,
- * alone on a line for any number of lines. Identities, times, numbers of processes and sizes differ
- * from run to run, and so may blanks between columns.
+ * The output that a page shows under a command. A {@code …} matches any text within a line or, alone on a line, any number of lines. IDs, times, PIDs, sizes and column spacing may vary.
  */
 record Shown(List<String> lines) {
 
@@ -17,7 +15,9 @@ record Shown(List<String> lines) {
     /** All text up to where a line begins. */
     private static final String ANY_LINES = "(?s:.*)(?<![^\\n])";
 
-    /** Whether nothing is shown, or nothing but that there is something. */
+    /**
+ * Whether it is empty or only a wildcard.
+ */
     boolean saysNothing() {
         return lines.stream().allMatch(line -> line.isBlank() || line.strip().equals(ANYTHING));
     }

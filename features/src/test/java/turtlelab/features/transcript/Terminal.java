@@ -15,8 +15,7 @@ import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A shell in a network of its own, which needs no root and holds all addresses of the seeds.
- * Closing it ends whatever was started in it, and so does a command that takes too long.
+ * A shell in an unprivileged network namespace that has all addresses of the seeds. Closing it, or a command timeout, kills everything started in it.
  */
 final class Terminal implements AutoCloseable {
 
@@ -30,7 +29,9 @@ final class Terminal implements AutoCloseable {
     private final BufferedReader said;
     private final Duration limit;
 
-    /** What a command has printed, and its exit code; empty when the shell has ended with it. */
+    /**
+ * A command's output and exit code; the code is empty if the shell exited too.
+ */
     record Answer(String text, OptionalInt code) {
 
         boolean isGood() {
@@ -51,7 +52,9 @@ final class Terminal implements AutoCloseable {
         this.said = new BufferedReader(new InputStreamReader(shell.getInputStream(), UTF_8));
     }
 
-    /** Whether this machine lets users have networks of their own. */
+    /**
+ * Whether this host allows unprivileged network namespaces.
+ */
     static boolean isPossible() {
         try {
             var trial = alone("ip", "link", "set", "lo", "up").start();
@@ -79,11 +82,9 @@ final class Terminal implements AutoCloseable {
     }
 
     /**
-     * Opens one in the project's folder, with a list of processes of its own and no environment but
-     * this. It tells at its end what is left of what was started.
-     *
-     * @param limit for each command
-     */
+ * Opens one in the project directory, with its own PID namespace and only this environment. It reports leftover processes on exit.
+ * @param limit for each command
+ */
     static Terminal strict(Path project, Map<String, String> environment, Duration limit)
             throws IOException {
         var words = new ArrayList<>(List.of(project.resolve(".ci/alone").toString()));
@@ -100,12 +101,16 @@ final class Terminal implements AutoCloseable {
         return new ProcessBuilder(words).redirectErrorStream(true);
     }
 
-    /** Types a command and waits for its end. */
+    /**
+ * Runs a command to completion.
+ */
     Answer type(String command) throws IOException {
         return answerTo(command + "\necho \"" + END + "$?\"\n");
     }
 
-    /** Leaves the shell; what comes back is empty when nothing is left of what it has started. */
+    /**
+ * Exits the shell and returns its report of leftovers, which is empty if there are none.
+ */
     String leave() throws IOException {
         return answerTo("exit 0\n").text();
     }
@@ -124,7 +129,7 @@ final class Terminal implements AutoCloseable {
     private void endWhenItIsLate() {
         try {
             shell.waitFor(limit.toSeconds(), TimeUnit.SECONDS);
-        } catch (InterruptedException _) { // it has answered
+        } catch (InterruptedException _) { // the command finished in time
             return;
         }
         shell.destroyForcibly();

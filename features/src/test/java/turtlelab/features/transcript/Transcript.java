@@ -6,16 +6,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * What was typed and what came back. A line {@code $ COMMAND} is typed; the lines behind it are
- * what it must say, stdout and stderr, word for word but for {@code {PATTERN}}s; {@code [5]} at
- * their end is an exit code other than 0. Lines that begin with {@code #} are comments.
+ * A list of commands with their expected output. A line {@code $ COMMAND} is run; the following lines must match its stdout and stderr literally, except for {@code {PATTERN}}s. A trailing {@code [5]} is a non-zero exit code. Lines that begin with {@code #} are comments.
  */
 record Transcript(List<Exchange> exchanges) {
 
     private static final Places MASKS =
             new Places(Pattern.compile("\\{([^}]*)}"), mask -> mask.group(1));
 
-    /** One command and its answer. */
+    /**
+ * One command and its expected output.
+ */
     record Exchange(String command, List<String> answer) {
 
         boolean isAnsweredBy(String said) {

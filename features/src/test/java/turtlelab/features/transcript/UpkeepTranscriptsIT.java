@@ -14,11 +14,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.labctl.lab.Engine;
 
 /**
- * What keeps a cluster in shape, typed on each engine with its own etcdctl: a data dir is of one
- * engine, and so is who can restore a snapshot into it.
+ * Maintenance transcripts, run on each engine with its own etcdctl, because data directories and the tools that restore them are engine-specific.
  */
 @ParameterizedClass
-@MethodSource("turtlelab.features.transcript.Walk#engines")
+@MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
 @Execution(ExecutionMode.CONCURRENT)
 class UpkeepTranscriptsIT {
 

@@ -2,9 +2,13 @@ package turtlelab.features.transcript;
 
 import java.util.regex.Pattern;
 
-/** What is different each time that the same command is typed, and is not compared. */
+/**
+ * A part of a command's output that varies between runs and is not compared.
+ */
 enum Varying {
-    /** A shell tells a person that jobs begin and end, and a script that they were killed. */
+    /**
+ * Job control messages, which differ between interactive shells and scripts.
+ */
     JOB("(?m)^(?:\\[\\d+][-+]?\\s+(?:\\d+$|[A-Z]).*|bash: line \\d+: +\\d+ [A-Z].*)\\n?", ""),
     CLOCK(
             "(?:\\b\\d{4}[-/]\\d\\d[-/]\\d\\d[T ]|\\b)\\d\\d:\\d\\d:\\d\\d(?:[.,]\\d+)?"
@@ -12,9 +16,13 @@ enum Varying {
             "TIME"),
     DURATION("\\b(?:\\d+(?:\\.\\d+)? ?(?:ns|[µu]s|ms|s|min|m|h))+\\b", "TIME"),
     SIZE("\\b\\d+(?:\\.\\d+)? ?(?:[kKMGT]i?B|B|bytes)\\b", "SIZE"),
-    /** In a table it stands before the memory that the process has. */
+    /**
+ * In a table it precedes the process's memory.
+ */
     PROCESS("\\b(?:(?<=\\b(?:pid|PID) )\\d+|\\d+(?= +SIZE))\\b", "PROCESS"),
-    /** In hexadecimal figures, without zeros in front, or in JSON. */
+    /**
+ * In hexadecimal without leading zeros, or in JSON.
+ */
     IDENTITY("\\b(?:[0-9a-f]{13,16}|\\d{17,20})\\b", "IDENTITY");
 
     private final Pattern pattern;
@@ -25,7 +33,9 @@ enum Varying {
         this.instead = instead;
     }
 
-    /** The text with one word for each of these. */
+    /**
+ * Replaces each varying part by a fixed word.
+ */
     static String settled(String text) {
         var settled = text;
         for (var each : values()) {

@@ -20,10 +20,9 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 
 /**
- * Types a transcript on an engine, and compares every answer.
- *
- * @param etcdctls by each of which, one after the other, every line is typed that names etcdctl
- * @param clocked whether the daemon is turtled with the clock that stands in the file {@code clock}
+ * A runner that executes a transcript on an engine and compares all output.
+ * @param etcdctls every etcdctl line is run with each of these in turn
+ * @param clocked whether the daemon is turtled with its time read from the file {@code clock}
  */
 record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked) {
 
@@ -31,7 +30,9 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
     private static final Path DEBIANS = Path.of("/usr/bin/etcdctl");
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** A slow machine changes no word of an answer. */
+    /**
+ * Keeps a slow host from changing the output.
+ */
     private static final String SCRIPT =
             """
             #!/bin/sh
@@ -51,7 +52,9 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
             turtlelab.node.app.ClockedNode
             """;
 
-    /** Whose etcdctl is typed. */
+    /**
+ * The etcdctl implementation to run.
+ */
     enum Etcdctl {
         OURS,
         DEBIANS;
@@ -65,26 +68,34 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
         return new Walk(folder, engine, List.of(etcdctl), false);
     }
 
-    /** On turtled, whose wall clock is set by what is typed. */
+    /**
+ * Runs on turtled, with a wall clock that the transcript sets.
+ */
     static Walk clocked(Path folder, List<Etcdctl> etcdctls) {
         return new Walk(folder, Engine.TURTLED, etcdctls, true);
     }
 
-    /** That of this run, and the real one unless it is left out. */
+    /**
+ * This run's engine, and real etcd unless it is skipped.
+ */
     static Stream<Engine> engines() {
         var asked = System.getProperty("lab.engine", "turtled").toUpperCase(Locale.ROOT);
         var oracle = Boolean.getBoolean("oracle.skip") ? Stream.<Engine>of() : Stream.of(ETCD);
         return Stream.concat(Stream.of(Engine.valueOf(asked)), oracle).distinct();
     }
 
-    /** Builds what is typed, once, instead of at the first word. */
+    /**
+ * Builds the programs once in advance, instead of at the first command.
+ */
     static void build() {
         assume(Terminal.isPossible(), "this machine lets users have no network of their own");
         Built.program("node/bin/turtled");
         Built.program("labctl/bin/etcdctl");
     }
 
-    /** What becomes the daemon, but for its flags. */
+    /**
+ * The daemon's command line, without flags.
+ */
     private String daemon() {
         if (clocked) {
             var target = HOME.resolve("node/target");
@@ -100,10 +111,9 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
     }
 
     /**
-     * Types some, one behind the other.
-     *
-     * @param order of three turtles, where it says {@code $ORDER}
-     */
+ * Runs the named transcripts in sequence.
+ * @param order of three nodes, for {@code $ORDER}
+ */
     void play(String order, String... names) throws IOException {
         link("bin/etcd", "#!/bin/sh\n" + daemon() + " \"$@\"\n");
         link("bin/labctl", "#!/bin/sh\nexec " + HOME.resolve("labctl/bin/labctl") + " \"$@\"\n");
@@ -145,7 +155,9 @@ record Walk(Path folder, Engine engine, List<Etcdctl> etcdctls, boolean clocked)
         }
     }
 
-    /** Whose etcdctl is meant from now on. */
+    /**
+ * Selects the etcdctl for the following commands.
+ */
     private void take(Etcdctl etcdctl, Terminal terminal) throws IOException {
         terminal.type("PATH=" + folder.resolve(etcdctl.name()) + ":$TOOLS");
     }

@@ -1,5 +1,5 @@
 /**
- * The seeds' walks, typed as they were printed, in a network of their own on their own addresses.
+ * Tests that replay the seeds' walkthroughs and the manual in an isolated network namespace.
  */
 @NullMarked
 package turtlelab.features.transcript;

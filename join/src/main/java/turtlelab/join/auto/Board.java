@@ -11,13 +11,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * What the keys say at one revision.
- *
- * @param volunteers by name; those that a person has revoked are not among them
+ * The content of the automatic clustering keys at one revision.
+ * @param volunteers sorted by name, without revoked hosts
  * @param nominated by host, the peer URLs of its member
- * @param marks of hosts
- * @param paused why nothing shall change; empty while things may
- * @param lastEntry number of the newest decision, 0 when there is none
+ * @param marks the per-host flags
+ * @param paused the reason if changes are paused
+ * @param lastEntry number of the newest decision, 0 if there is none
  */
 public record Board(
         List<Volunteer> volunteers,
@@ -35,11 +34,10 @@ public record Board(
     }
 
     /**
-     * What is noted about hosts.
-     *
-     * @param starting those that were nominated and whose time to start is not over
-     * @param flaps how often each failed of late
-     */
+ * The flags and counters recorded for hosts.
+ * @param starting nominated hosts whose start lease has not expired
+ * @param flaps the number of recent failures per host
+ */
     public record Marks(
             Set<String> revoked,
             Set<String> starting,
@@ -116,7 +114,9 @@ public record Board(
                 : Optional.empty();
     }
 
-    /** mgmt's own lists are split at commas, semicolons and blanks. */
+    /**
+ * Splits at commas, semicolons and whitespace, as mgmt does.
+ */
     public static List<String> urls(String text) {
         var urls = new HashSet<String>();
         for (var part : SEPARATOR.split(text, -1)) {

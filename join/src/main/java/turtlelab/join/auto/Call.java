@@ -3,12 +3,13 @@ package turtlelab.join.auto;
 import java.time.Duration;
 import java.util.List;
 
-/** What a leader does to carry out a step, one after the other; a failure ends the rest. */
+/**
+ * An action that a leader performs to execute a step. Actions run in order until one fails.
+ */
 public sealed interface Call {
     /**
-     * Writes keys, all or none: only while the one who decided it still leads in the same term, and
-     * no key that must be as it was has changed.
-     */
+ * An atomic write, applied only if the deciding leader still leads in the same term and all conditions hold.
+ */
     record Write(List<Note> notes, List<Unchanged> conditions) implements Call {
         public Write {
             notes = List.copyOf(notes);
@@ -17,25 +18,32 @@ public sealed interface Call {
     }
 
     /**
-     * A key that must be as it was.
-     *
-     * @param modified revision of its newest version; 0 for a key that is not there
-     */
+ * A condition that a key is unchanged.
+ * @param modified its mod revision; 0 if the key does not exist
+ */
     record Unchanged(String key, long modified) {}
 
-    /** Changes the members, only while the one who decided it still leads in the same term. */
+    /**
+ * A membership change, applied only if the deciding leader still leads in the same term.
+ */
     record Change(Step step) implements Call {}
 
-    /** Moves leadership. */
+    /**
+ * A leadership transfer.
+ */
     record Transfer(Seat to) implements Call {}
 
-    /** A key that is written or deleted. */
+    /**
+ * A put or delete of one key.
+ */
     sealed interface Note {
         String key();
 
         record Put(String key, String value) implements Note {}
 
-        /** Deleted by itself when the time is over. */
+        /**
+ * A put under a lease with this TTL.
+ */
         record PutFor(String key, String value, Duration time) implements Note {}
 
         record Delete(String key) implements Note {}

@@ -7,20 +7,27 @@ import java.util.Optional;
 import java.util.function.ToLongFunction;
 
 /**
- * Who comes next and who goes first among equals. Deterministic: every leader chooses alike. Comes
- * and goes are each other's reverse, so a cluster that grows and shrinks keeps its core.
+ * A deterministic policy for which host is added next and which is removed first, so all leaders agree. The two orders are reverses, so a cluster that grows and shrinks keeps its core members.
  */
 public enum Chooser {
-    /** By name: mgmt's of 2016. */
+    /**
+ * By name, as mgmt did in 2016.
+ */
     ALPHABETICAL,
-    /** Who has offered longest comes first, the newest goes first. */
+    /**
+ * Adds the longest-standing volunteer first and removes the newest first.
+ */
     OLDEST,
     /** Evenly over zones; within them the oldest. */
     ZONE_SPREAD,
-    /** Who failed least of late; among equals the oldest. */
+    /**
+ * Fewest recent failures first; the oldest breaks ties.
+ */
     FEWEST_FLAPS;
 
-    /** Reads a name; mgmt's own chooser, which took the first of a random order, means oldest. */
+    /**
+ * Parses a name. mgmt's own chooser, which picked at random, maps to oldest.
+ */
     public static Optional<Chooser> parse(String text) {
         if (text.equals("dynamicsize")) {
             return Optional.of(OLDEST);
@@ -42,12 +49,16 @@ public enum Chooser {
         return String.join(", ", List.of(values()).stream().map(Chooser::word).toList());
     }
 
-    /** Who of the volunteers shall be the next member, beside those that are. */
+    /**
+ * The volunteer to add next, given the current members.
+ */
     Optional<Volunteer> next(List<Volunteer> free, List<Volunteer> seated, Board board) {
         return free.stream().min(order(seated, board));
     }
 
-    /** Who of the members shall go. */
+    /**
+ * The member to remove next.
+ */
     Optional<Volunteer> last(List<Volunteer> leaving, List<Volunteer> seated, Board board) {
         return leaving.stream().max(order(seated, board));
     }

@@ -1,10 +1,9 @@
 package turtlelab.join.auto;
 
 /**
- * What to do and why.
- *
- * @param why for people, whole clauses
- * @param sums of the guard; empty where it had no say
+ * The reconciler's next step and its reason.
+ * @param why a human-readable reason
+ * @param sums the quorum guard's calculation; empty if it was not consulted
  */
 public record Decision(Step step, String why, String sums) {
     static Decision of(Step step, String why) {

@@ -5,14 +5,13 @@ import java.util.Optional;
 import turtlelab.join.base.Json;
 
 /**
- * A decision in the journal.
- *
- * @param number its place
- * @param term of the leader that made it
- * @param did the step in words
- * @param members with a vote when it was made
- * @param wanted members then
- * @param guard its sums; empty where it had no say
+ * An entry of the decision log.
+ * @param number its sequence number
+ * @param term of the leader that decided
+ * @param did a description of the step
+ * @param members the number of voters at that time
+ * @param wanted the target size at that time
+ * @param guard the quorum guard's calculation; empty if it was not consulted
  */
 public record Entry(
         long number, long term, String did, String why, int members, int wanted, String guard) {
@@ -27,13 +26,17 @@ public record Entry(
                 decision.sums());
     }
 
-    /** What a leader thinks now, to be kept under {@link AutoKeys#NOW}; has no number. */
+    /**
+ * Encodes the leader's current decision for {@link AutoKeys#NOW}, without a sequence number.
+ */
     public static String thought(long term, Decision decision) {
         return Json.write(
                 new Entry(0, term, words(decision.step()), decision.why(), 0, 0, decision.sums()));
     }
 
-    /** Reads a value of the journal; empty when it is none. */
+    /**
+ * Parses a stored entry; empty if it is invalid.
+ */
     public static Optional<Entry> read(String json) {
         JsonNode tree = Json.read(json);
         return tree.path("did").isTextual()
@@ -49,7 +52,9 @@ public record Entry(
                 : Optional.empty();
     }
 
-    /** A step as people say it. */
+    /**
+ * A short description of a step.
+ */
     public static String words(Step step) {
         return switch (step) {
             case Step.Settled _ -> "nothing";

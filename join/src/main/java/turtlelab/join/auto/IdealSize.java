@@ -7,27 +7,31 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * How many members are wanted. Three keys can say so and the newest one that makes sense counts;
- * nonsense in a newer one changes nothing but is complained about.
- *
+ * The target cluster size. Three keys can set it and the newest valid one applies; an invalid newer value is ignored and reported.
  * @param wanted at least 1
- * @param key that said so; empty for the default
- * @param complaint about a newer key that makes no sense
- * @param asRead the keys as they were, so that nobody overwrites a newer wish with an older one
+ * @param key the key that set it; empty for the default
+ * @param complaint the error in a newer, invalid key
+ * @param asRead the keys' revisions, so that an older size never overwrites a newer one
  */
 public record IdealSize(
         int wanted, String key, Optional<String> complaint, List<Call.Unchanged> asRead) {
-    /** mgmt's, while nobody has said anything. */
+    /**
+ * mgmt's default.
+ */
     public static final int DEFAULT = 5;
 
-    /** mgmt's numbers had 16 bits; a greater one was cut off to something else. */
+    /**
+ * mgmt used 16 bits and truncated larger numbers.
+ */
     public static final int MOST = 65_535;
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Set<String> KEYS =
             Set.of(AutoKeys.SIZE, AutoKeys.SIZE_2016, AutoKeys.SIZE_2018);
 
-    /** The size among all keys of automatic clustering. */
+    /**
+ * Determines the size from the keys of automatic clustering.
+ */
     public static IdealSize among(List<Stored> stored) {
         var newestFirst =
                 stored.stream()
@@ -58,12 +62,14 @@ public record IdealSize(
         return new Call.Unchanged(key, modified.orElse(0));
     }
 
-    /** Why the text is no size; empty when it is one. */
+    /**
+ * The reason why the text is not a valid size; empty if it is valid.
+ */
     public static Optional<String> refusal(String text) {
         var number = text.strip();
         if (!NUMBER.matcher(number).matches()) {
             return Optional.of(
-                    "\"%s\" is no number of members: use 1 to %d"
+                    "\"%s\" is not a number of members: use 1 to %d"
                             .formatted(
                                     number.length() > 40 ? number.substring(0, 40) : number, MOST));
         }
@@ -78,16 +84,20 @@ public record IdealSize(
                 : Optional.empty();
     }
 
-    /** What a person should know about a size that is allowed but not wise. */
+    /**
+ * A warning if the size is allowed but unwise.
+ */
     public Optional<String> hint() {
         return hint(wanted);
     }
 
-    /** Likewise. */
+    /**
+ * The same warning for any size.
+ */
     public static Optional<String> hint(int size) {
         if (size == 2) {
             return Optional.of(
-                    "2 members are worse than 1: either one's end stops the cluster; take 3");
+                    "2 members are worse than 1: the failure of either stops the cluster; use 3");
         }
         return size % 2 == 0
                 ? Optional.of(
@@ -95,7 +105,9 @@ public record IdealSize(
                 : Optional.empty();
     }
 
-    /** Whether the leader has yet to note it as the one that holds. */
+    /**
+ * Whether the leader has yet to record it as the accepted size.
+ */
     boolean isNews() {
         return !key.isEmpty() && !key.equals(AutoKeys.SIZE);
     }

@@ -8,9 +8,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.join.cluster.Health.State;
 
 /**
- * What a leader remembers during its term: since when each member has been silent, and since when
- * nothing has changed. A new leader begins anew, so nobody is dead to it before it has itself
- * listened for long enough. One thread.
+ * A tracker of how long each member has been unresponsive and how long the cluster has been stable, for one leader term. A new leader starts from zero, so it declares no member dead before it has observed the full timeout itself. Not thread-safe.
  */
 public final class Lookout {
     private final Pace pace;
@@ -19,20 +17,18 @@ public final class Lookout {
     private long changed;
 
     /**
-     * Begins to look.
-     *
-     * @param nanos a monotonic clock's reading, as all later ones
-     */
+ * Starts tracking.
+ * @param nanos a monotonic clock reading, like all later ones
+ */
     public Lookout(Pace pace, long nanos) {
         this.pace = pace;
         this.changed = nanos;
     }
 
     /**
-     * A member as consensus shows it now.
-     *
-     * @param active whether it answered within an election timeout
-     */
+ * A member as consensus currently reports it.
+ * @param active whether it responded within an election timeout
+ */
     public record Sight(
             long id,
             List<String> peerUrls,
@@ -41,7 +37,9 @@ public final class Lookout {
             boolean active,
             boolean caughtUp) {}
 
-    /** The situation at a moment. */
+    /**
+ * Records an observation and returns the reconciler's input.
+ */
     public Situation look(Board board, List<Sight> sights, long nanos) {
         var seats = sights.stream().map(sight -> seat(sight, nanos)).toList();
         heard.keySet().retainAll(sights.stream().map(Sight::id).toList());
@@ -72,7 +70,9 @@ public final class Lookout {
         return silent >= pace.deadAfter().toNanos() ? State.DEAD : State.UNKNOWN;
     }
 
-    /** What has to stay the same for things to be calm. */
+    /**
+ * The state that must stay equal for the cluster to count as stable.
+ */
     private record View(int wanted, List<Volunteer> volunteers, List<Seat> seats) {
         View(Board board, List<Seat> seats) {
             this(

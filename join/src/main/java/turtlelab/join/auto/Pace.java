@@ -3,15 +3,13 @@ package turtlelab.join.auto;
 import java.time.Duration;
 
 /**
- * How quickly the loop acts and how far it may go.
- *
- * @param chooser who comes and goes
- * @param least members that are never gone below
- * @param listen how long all must have been calm before a member that wants to leave is let go:
- *     longer than a member can be silent without being noticed
- * @param settle how long all must have been calm before a member is taken away that would stay
- * @param start how long a nominated host has until it must have its vote
- * @param deadAfter how long a member must have been silent to count as dead
+ * The timing and limits of the reconciler.
+ * @param chooser selects hosts to add and remove
+ * @param least the minimum number of members
+ * @param listen how long the cluster must be stable before a leaving member is removed; longer than a failure can go undetected
+ * @param settle how long it must be stable before a surplus member is removed
+ * @param start how long a nominated host has to be promoted
+ * @param deadAfter how long a member must be unresponsive to count as dead
  */
 public record Pace(
         Chooser chooser,
@@ -24,7 +22,9 @@ public record Pace(
     private static final Duration LONGEST_PENALTY = Duration.ofMinutes(10);
     private static final int MOST_DOUBLINGS = 10;
 
-    /** What is taken when nobody says otherwise. */
+    /**
+ * The default policy.
+ */
     public static final Pace DEFAULT =
             new Pace(
                     Chooser.ALPHABETICAL,
@@ -37,7 +37,9 @@ public record Pace(
     /** For how long a failure is remembered. */
     static final Duration MEMORY = Duration.ofHours(1);
 
-    /** How long a host that failed so often of late is left alone: 30 s, 60 s, ... 10 min. */
+    /**
+ * How long a host with this many recent failures is not nominated: 30 s, 60 s, ... 10 min.
+ */
     public static Duration penalty(int flaps) {
         var doubled =
                 SHORTEST_PENALTY.multipliedBy(

@@ -6,10 +6,7 @@ import turtlelab.join.auto.Call.Note;
 import turtlelab.join.base.Json;
 
 /**
- * How a decision is carried out. Keys and members cannot change in one entry of the log, so the
- * order is chosen such that a leader may end between any two calls: what is left is what the next
- * pass of anybody finishes or takes back. The member entry alone is the nomination; the keys around
- * it only say whose it is and until when it must have started.
+ * The actions that execute a decision. Keys and membership cannot change in one log entry, so the order lets a leader fail between any two actions: the next pass of any leader completes or undoes the rest. The membership entry alone is the nomination; the keys only record its host and start deadline.
  */
 public final class Plan {
     private static final int KEPT_ENTRIES = 200;
@@ -24,7 +21,9 @@ public final class Plan {
         this.term = term;
     }
 
-    /** The calls for a decision that was made in a term; empty when there is nothing to do. */
+    /**
+ * The actions for a decision made in this term; empty if there is nothing to do.
+ */
     public static List<Call> of(Situation now, Decision decision, long term) {
         return new Plan(now, decision, term).calls();
     }
@@ -84,7 +83,9 @@ public final class Plan {
         return calls;
     }
 
-    /** A number of the journal is given once: a deposed leader's late notes come to nothing. */
+    /**
+ * Each log number is written once, so a deposed leader's late writes fail.
+ */
     private Call write(Note... notes) {
         var entry = key(now.board().lastEntry() + 1);
         var writesEntry = List.of(notes).stream().anyMatch(note -> note.key().equals(entry));

@@ -9,13 +9,7 @@ import turtlelab.join.quorum.QuorumGuard;
 import turtlelab.join.quorum.Verdict;
 
 /**
- * The whole of automatic clustering as one pure function: from what is to what is to be done next.
- * It looks at levels, never at events, so whoever leads comes to the same conclusion, whatever was
- * missed and whatever a predecessor left half done. One step at a time, and before every change of
- * members the quorum guard is asked.
- *
- * <p>In this order: what is under way is finished or taken back; who is dead or wants to leave
- * goes; then the number is made right, upwards through learners, downwards one at a time.
+ * The logic of automatic clustering: a pure function from the current state to the next step. It is level-triggered, so every leader reaches the same decision regardless of missed events or a predecessor's unfinished work. It takes one step at a time and consults the quorum guard before every membership change. <p>It first completes or undoes a pending change, then removes dead and leaving members, then adjusts the size: up through learners, down one member at a time.
  */
 public final class Reconciler {
     private final Situation now;
@@ -57,7 +51,9 @@ public final class Reconciler {
                 : Optional.empty();
     }
 
-    /** A newcomer is on its way: nothing else happens until it has arrived or is taken back. */
+    /**
+ * A pending member blocks all other changes until it is promoted or withdrawn.
+ */
     private Optional<Decision> finish() {
         return now.seats().stream().filter(Seat::pending).findFirst().map(this::finish);
     }
@@ -83,7 +79,9 @@ public final class Reconciler {
                 : withdraw(seat, host, "%s was nominated and did not get its vote in time");
     }
 
-    /** A learner never counted, so to take it back costs nobody anything. */
+    /**
+ * A learner does not count towards the quorum, so removing it is always safe.
+ */
     private Decision withdraw(Seat seat, String host, String why) {
         var left = now.board().marks().revoked().contains(host);
         var step = new Remove(seat, host, left ? Cause.LEFT : Cause.NOT_STARTED);
@@ -104,7 +102,9 @@ public final class Reconciler {
                                         host + " is nominated and no member"));
     }
 
-    /** The dead first, since they cost the most; then who wants to go. */
+    /**
+ * Removes dead members first, since they endanger the quorum most; then leaving ones.
+ */
     private Optional<Decision> part() {
         var parting =
                 now.seats().stream()
@@ -152,7 +152,9 @@ public final class Reconciler {
         return new Step.HandOver(heir, now.shown(heir));
     }
 
-    /** Who goes may not decide its own fate, nor hand it to somebody who goes too. */
+    /**
+ * A leaving leader must not remove itself; it prefers a successor that is staying.
+ */
     private Optional<Seat> heir(Seat leader) {
         return now.seats().stream()
                 .filter(seat -> seat.voter() && seat.alive() && seat.id() != leader.id())

@@ -5,10 +5,9 @@ import turtlelab.join.cluster.Health;
 
 /**
  * A member as the leader sees it.
- *
- * @param started whether it has told its name
- * @param vital dead only when it has been silent for as long as the pace demands
- * @param caughtUp whether a learner has enough of the log to get its vote
+ * @param started whether it has published its name
+ * @param vital dead only after the policy's timeout without a response
+ * @param caughtUp whether a learner has enough of the log to be promoted
  */
 public record Seat(
         long id,
@@ -21,7 +20,9 @@ public record Seat(
         peerUrls = peerUrls.stream().sorted().toList();
     }
 
-    /** Its part in the quorum. */
+    /**
+ * The member's Raft role.
+ */
     public enum Kind {
         LEADER,
         FOLLOWER,
@@ -44,12 +45,16 @@ public record Seat(
         return vital == Health.State.DEAD;
     }
 
-    /** Added, and on its way to a vote: at most one may be at a time. */
+    /**
+ * Whether it was added but is not yet a started voter; at most one member may be pending.
+ */
     boolean pending() {
         return !voter() || !started;
     }
 
-    /** As etcd prints it. */
+    /**
+ * The ID as etcd prints it.
+ */
     public String hex() {
         return Long.toHexString(id);
     }

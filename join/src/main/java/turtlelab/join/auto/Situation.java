@@ -9,18 +9,18 @@ import java.util.Optional;
 import turtlelab.join.quorum.Voters;
 
 /**
- * Everything that a decision rests on, as one leader sees it at one moment.
- *
- * @param seats all members, ascending by identity
- * @param calm for how long this leader has seen the same members, equally well, and the same
- *     wishes: who has only just failed may not have been noticed yet
+ * The input of a decision, as one leader sees it at one moment.
+ * @param seats all members, sorted by ID
+ * @param calm how long members, their health, volunteers and target size have been unchanged; a very recent failure may not have been detected yet
  */
 public record Situation(Board board, List<Seat> seats, Duration calm, Pace pace) {
     public Situation {
         seats = seats.stream().sorted(Comparator.comparingLong(Seat::id)).toList();
     }
 
-    /** What the guard counts with. */
+    /**
+ * The voter counts for the quorum guard.
+ */
     public Voters voters() {
         var voters = seats.stream().filter(Seat::voter).toList();
         var started = voters.stream().filter(Seat::started).count();
@@ -32,7 +32,9 @@ public record Situation(Board board, List<Seat> seats, Duration calm, Pace pace)
         return (int) seats.stream().filter(seat -> !seat.voter()).count();
     }
 
-    /** The host of a member, as far as anybody has nominated it; empty for a stranger's. */
+    /**
+ * The host that was nominated for a member; empty if it was added manually.
+ */
     Optional<String> nominee(Seat seat) {
         return board.nominated().entrySet().stream()
                 .filter(entry -> !Collections.disjoint(entry.getValue(), seat.peerUrls()))
@@ -41,7 +43,9 @@ public record Situation(Board board, List<Seat> seats, Duration calm, Pace pace)
                 .findFirst();
     }
 
-    /** Who offers to serve where a member lives. */
+    /**
+ * The volunteer that shares a peer URL with a member.
+ */
     Optional<Volunteer> volunteer(Seat seat) {
         return board.volunteers().stream().filter(it -> it.sits(seat)).findFirst();
     }
@@ -57,14 +61,18 @@ public record Situation(Board board, List<Seat> seats, Duration calm, Pace pace)
                 .findFirst();
     }
 
-    /** For sentences: the host, or where a stranger lives. */
+    /**
+ * A name for messages: the host, or else the member's ID and peer URLs.
+ */
     public String shown(Seat seat) {
         return nominee(seat)
                 .or(() -> volunteer(seat).map(Volunteer::name))
                 .orElse(seat.hex() + " at " + String.join(",", seat.peerUrls()));
     }
 
-    /** The volunteers that are members with a vote. */
+    /**
+ * The volunteers that are voting members.
+ */
     List<Volunteer> seated() {
         return board.volunteers().stream()
                 .filter(it -> seat(it).filter(Seat::voter).isPresent())

@@ -1,14 +1,22 @@
 package turtlelab.join.auto;
 
-/** What one pass of the loop does: one thing at most. */
+/**
+ * The single step that one reconciler pass takes.
+ */
 public sealed interface Step {
-    /** Everything is as wanted. */
+    /**
+ * The cluster is in the desired state.
+ */
     record Settled() implements Step {}
 
-    /** Nothing may be done now, or has to be waited for. */
+    /**
+ * No change is allowed yet.
+ */
     record Hold() implements Step {}
 
-    /** Notes the size that was asked for as the one that holds. */
+    /**
+ * Records the requested size as the accepted one.
+ */
     record TakeSize(int size) implements Step {}
 
     /** Cleans up a nomination that has no member. */
@@ -17,20 +25,30 @@ public sealed interface Step {
     /** Makes a volunteer a learner; it has to start within the start lease. */
     record Nominate(Volunteer volunteer) implements Step {}
 
-    /** Gives a learner that has caught up its vote. */
+    /**
+ * Promotes a learner that has caught up.
+ */
     record Promote(Seat seat, String host) implements Step {}
 
-    /** Moves leadership away from a member that is about to go. */
+    /**
+ * Transfers leadership away from a member that is about to be removed.
+ */
     record HandOver(Seat to, String host) implements Step {}
 
-    /** Takes a member away. */
+    /**
+ * Removes a member.
+ */
     record Remove(Seat seat, String host, Cause cause) implements Step {}
 
-    /** Why a member goes. */
+    /**
+ * The reason for a removal.
+ */
     enum Cause {
         /** Nominated, and not up in time. */
         NOT_STARTED(true),
-        /** Its host is gone and it is silent. */
+        /**
+ * Its host is gone and it does not respond.
+ */
         DEAD(true),
         /** Its host no longer volunteers. */
         LEFT(false),
@@ -43,7 +61,9 @@ public sealed interface Step {
             this.failure = failure;
         }
 
-        /** Whether the host is left alone for a while. */
+        /**
+ * Whether the host is penalised for it.
+ */
         boolean isFailure() {
             return failure;
         }

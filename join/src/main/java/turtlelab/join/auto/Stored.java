@@ -1,9 +1,8 @@
 package turtlelab.join.auto;
 
 /**
- * A key of the v3 key space as it is now.
- *
- * @param created revision at which it came to be
- * @param modified revision of its newest version
+ * A v3 key with its current value.
+ * @param created its create revision
+ * @param modified its mod revision
  */
 public record Stored(String key, String value, long created, long modified) {}

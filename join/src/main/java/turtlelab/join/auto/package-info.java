@@ -1,4 +1,6 @@
-/** Automatic clustering, as pure decisions: who of the volunteers is to be a member, and when. */
+/**
+ * The pure decision logic of automatic clustering: which volunteers become members, and when.
+ */
 @NullMarked
 package turtlelab.join.auto;
 

@@ -2,9 +2,13 @@ package turtlelab.join.base;
 
 import java.time.Duration;
 
-/** The port to time: production waits by the machine's clock, tests move it by hand. */
+/**
+ * A source of monotonic time that can also sleep. Tests substitute a manual clock.
+ */
 public interface Clock {
-    /** The machine's. */
+    /**
+ * The system clock.
+ */
     Clock SYSTEM =
             new Clock() {
                 @Override

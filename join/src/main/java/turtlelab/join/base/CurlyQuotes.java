@@ -2,7 +2,9 @@ package turtlelab.join.base;
 
 import java.util.regex.Pattern;
 
-/** Quotation marks that a word processor or a chat has made of plain ones. */
+/**
+ * A remover of the typographic quotes that word processors and chat programs insert.
+ */
 public final class CurlyQuotes {
 
     private static final String DOUBLE = "[“”„‟]";
@@ -16,7 +18,9 @@ public final class CurlyQuotes {
         return mark + "(?<" + name + ">.*)" + mark;
     }
 
-    /** What stands between curly marks; a text that has none around it stays as it is. */
+    /**
+ * Strips enclosing curly quotes; other text is returned unchanged.
+ */
     public static String without(String text) {
         var quoted = QUOTED.matcher(text);
         if (!quoted.matches()) {

@@ -23,16 +23,17 @@ public final class Deadline {
         return time.nanos() - end >= 0;
     }
 
-    /** How long it is until then, zero when it is over. */
+    /**
+ * The remaining time; zero once the deadline has passed.
+ */
     public Duration left() {
         return Duration.ofNanos(Math.max(0, end - time.nanos()));
     }
 
     /**
-     * Asks again and again, this pause apart, until the answer is yes.
-     *
-     * @return whether it became true before the deadline
-     */
+ * Polls the condition at the given interval until it is true.
+ * @return whether it became true before the deadline
+ */
     public boolean await(Duration pause, BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             if (isOver()) {

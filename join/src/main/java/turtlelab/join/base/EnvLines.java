@@ -32,7 +32,7 @@ public final class EnvLines {
     private static final Pattern UNQUOTED = pattern("\\\\?(.)");
 
     private static final String UNSURE =
-            "its letters are in an unknown encoding, save the file as UTF-8";
+            "its characters are in an unknown encoding, save the file as UTF-8";
 
     private final SavedText saved;
     private final Matcher token;
@@ -48,10 +48,14 @@ public final class EnvLines {
         return Pattern.compile(text, Pattern.DOTALL);
     }
 
-    /** One assignment and where it stands; lines count from 1. */
+    /**
+ * One assignment and its line number, counted from 1.
+ */
     public record Assignment(String key, String value, int line) {}
 
-    /** A line that cannot be taken, and why. */
+    /**
+ * Thrown for a line that cannot be parsed.
+ */
     public static final class Odd extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -76,11 +80,10 @@ public final class EnvLines {
     }
 
     /**
-     * All assignments in their order; a key may come twice.
-     *
-     * @param ignored gets the number of each line that is no assignment, comment or heading
-     * @throws Odd at an unclosed quote, or at a value in an unknown encoding
-     */
+ * Parses all assignments in order; a key may repeat.
+ * @param ignored receives the number of each line that is not an assignment, comment or heading
+ * @throws Odd on an unclosed quote, or a value in an unknown encoding
+ */
     public static List<Assignment> of(SavedText saved, IntConsumer ignored) throws Odd {
         return new EnvLines(saved).assignments(ignored);
     }

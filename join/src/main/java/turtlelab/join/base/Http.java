@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.join.tls.Tls;
 
 /**
- * HTTP as this module needs it: one request, one bounded answer, a deadline, no proxy and no
- * redirect. The JDK's old client, because the new one costs a node half a second of its start.
+ * A minimal HTTP client: one request, a bounded response, a timeout, no proxy and no redirects. It uses the JDK's old client, because the new one adds half a second to a node's start.
  */
 public final class Http {
     private static final int LONGEST_ANSWER = 4 << 20;
@@ -21,11 +20,10 @@ public final class Http {
     private Http() {}
 
     /**
-     * What to send.
-     *
-     * @param body with its content type; empty for none
-     * @param repeatable whether the JDK may send it again, unasked, when a connection breaks
-     */
+ * An HTTP request.
+ * @param body with its content type; empty for none
+ * @param repeatable whether the JDK may resend it automatically when a connection breaks
+ */
     public record Request(
             String method,
             String url,
@@ -41,7 +39,9 @@ public final class Http {
             return new Request(method, url, contentType, body, other, repeatable);
         }
 
-        /** For a request with a body that must not be carried out twice, or may be. */
+        /**
+ * Sets whether a request with a body may be executed twice.
+ */
         public Request repeatable(boolean may) {
             return new Request(method, url, contentType, body, token, may);
         }
@@ -64,13 +64,14 @@ public final class Http {
     }
 
     /**
-     * What came back, whatever the status.
-     *
-     * @param clusterId etcd's header with the cluster's identity, in hexadecimal; may be empty
-     */
+ * An HTTP response of any status.
+ * @param clusterId etcd's cluster ID header, in hexadecimal; may be empty
+ */
     public record Reply(int status, String body, String clusterId) {}
 
-    /** Somebody listens there, and has not answered in time: late, or hung, but not gone. */
+    /**
+ * Thrown when the server accepted the connection but did not respond in time: it is slow or hung.
+ */
     public static final class Silent extends SocketTimeoutException {
         private static final long serialVersionUID = 1;
 
@@ -81,20 +82,21 @@ public final class Http {
     }
 
     /**
-     * Sends and waits.
-     *
-     * @param limit of connecting and of each wait for bytes
-     * @throws Silent when somebody listens and gave no whole answer in time
-     * @throws IOException when no whole answer came; the message says why in a phrase
-     */
+ * Sends a request and waits for the response.
+ * @param limit for connecting and for each read
+ * @throws Silent if the server is listening but did not respond fully in time
+ * @throws IOException if no complete response arrived; the message is a short reason
+ */
     public static Reply send(Request request, Duration limit) throws IOException {
         return send(request, limit, Tls.NONE);
     }
 
-    /** The same with certificates, where the URL wants them. */
+    /**
+ * Sends a request, using these TLS settings for an HTTPS URL.
+ */
     public static Reply send(Request request, Duration limit, Tls tls) throws IOException {
         var reply = sendOnce(request, limit, tls);
-        // The JDK drops the text of this refusal of a streamed request. Nothing was done.
+        // The JDK drops the body of a 401 for a streamed request. It had no effect, so resend.
         return reply.status() == HttpURLConnection.HTTP_UNAUTHORIZED && !request.repeatable()
                 ? sendOnce(request.repeatable(true), limit, tls)
                 : reply;
@@ -148,7 +150,7 @@ public final class Http {
             connection.setRequestProperty("Content-Type", request.contentType());
             connection.setDoOutput(true);
         }
-        if (!request.repeatable()) { // what is streamed, the JDK does not send again
+        if (!request.repeatable()) { // the JDK does not resend streamed requests
             connection.setFixedLengthStreamingMode(
                     request.body().getBytes(StandardCharsets.UTF_8).length);
         }

@@ -8,7 +8,9 @@ import java.util.concurrent.Future;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Does one thing to many at once, on virtual threads; every failure is told. */
+/**
+ * Helpers that process all items concurrently on virtual threads and report every failure.
+ */
 public final class InParallel {
 
     private InParallel() {}

@@ -9,13 +9,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 import turtlelab.join.text.Printable;
 
-/** JSON from strangers: what is not there reads as empty. */
+/**
+ * Lenient helpers for untrusted JSON: missing values read as empty.
+ */
 public final class Json {
     private static final JsonMapper JSON = new JsonMapper();
 
     private Json() {}
 
-    /** The tree; missing when the text is no JSON. */
+    /**
+ * Parses a text; returns a missing node if it is not JSON.
+ */
     public static JsonNode read(String text) {
         try {
             return JSON.readTree(text);

@@ -11,7 +11,9 @@ import java.nio.file.FileSystemException;
 import java.nio.file.NoSuchFileException;
 import java.util.Objects;
 
-/** Failures of the network and of files as phrases for people. */
+/**
+ * Short human-readable descriptions of network and file errors.
+ */
 public final class Reason {
     private Reason() {}
 

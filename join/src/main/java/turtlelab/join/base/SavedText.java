@@ -11,21 +11,22 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * A text as people save it: in UTF-8 with a byte order mark or without, in UTF-16, or in the code
- * page of their Windows, with the line ends of any system. It reads as if it had been saved in
- * plain UTF-8 with line feeds.
- *
- * @param isKnown whether the file tells its encoding; else letters beyond ASCII are a guess
+ * The text of a user's file, decoded from UTF-8 with or without a byte order mark, UTF-16 or a Windows code page, with line endings normalized to line feeds.
+ * @param isKnown whether the encoding is certain; otherwise non-ASCII characters are a guess
  */
 public record SavedText(String text, boolean isKnown) {
 
-    /** Nobody writes a longer one by hand. */
+    /**
+ * Larger than any hand-written file.
+ */
     static final int MOST_BYTES = 1 << 20;
 
     private static final String MARK = "\uFEFF";
     private static final byte[] UTF_8_MARK = {(byte) 0xEF, (byte) 0xBB, (byte) 0xBF};
 
-    /** No text came out of a file; the message is a sentence for its user. */
+    /**
+ * Thrown when a file cannot be read as text; the message is meant for the user.
+ */
     public static final class Unreadable extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -50,10 +51,10 @@ public record SavedText(String text, boolean isKnown) {
             throw new Unreadable(file, Reason.of(e));
         }
         if (bytes.length > MOST_BYTES) {
-            throw new Unreadable(file, "it is longer than 1 MiB, so surely another file");
+            throw new Unreadable(file, "it is longer than 1 MiB, so probably the wrong file");
         }
         return of(bytes)
-                .orElseThrow(() -> new Unreadable(file, "it is no text; save it as UTF-8 text"));
+                .orElseThrow(() -> new Unreadable(file, "it is not a text file; save it as UTF-8 text"));
     }
 
     /** The text in these bytes, if there is one. */
@@ -73,14 +74,15 @@ public record SavedText(String text, boolean isKnown) {
     }
 
     /**
-     * Whether this part of the text is what was typed: in an unknown encoding only ASCII is, since
-     * the same byte is another letter for each part of the world.
-     */
+ * Whether this part of the text was certainly decoded correctly. With an unknown encoding only ASCII is, since code pages differ in the other bytes.
+ */
     public boolean isSure(String part) {
         return isKnown || part.chars().allMatch(letter -> letter < 0x80);
     }
 
-    /** UTF-16 tells itself by its mark, or by a zero on one side of each letter of ASCII. */
+    /**
+ * Detects UTF-16 by its byte order mark, or by the zero byte of each ASCII character.
+ */
     private static Optional<Charset> wide(byte[] bytes) {
         boolean even = hasZero(bytes, 0);
         boolean odd = hasZero(bytes, 1);
@@ -96,7 +98,9 @@ public record SavedText(String text, boolean isKnown) {
         return bytes.length >= 2 && bytes[0] == (byte) first && bytes[1] == (byte) second;
     }
 
-    /** Whether a zero stands at an even place (0) or at an odd one (1). */
+    /**
+ * Whether there is a zero byte at an even (0) or odd (1) offset.
+ */
     private static boolean hasZero(byte[] bytes, int first) {
         for (int i = first; i < bytes.length; i += 2) {
             if (bytes[i] == 0) {
@@ -114,7 +118,9 @@ public record SavedText(String text, boolean isKnown) {
         }
     }
 
-    /** The most frequent of the old code pages; they agree on quotation marks and dashes. */
+    /**
+ * Decodes with the most common legacy code page; they all agree on quotes and dashes.
+ */
     private static String guess(byte[] bytes) {
         boolean marked = bytes.length > 3 && Arrays.equals(bytes, 0, 3, UTF_8_MARK, 0, 3);
         int start = marked ? UTF_8_MARK.length : 0;

@@ -6,12 +6,12 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * The URL of a Unix socket. All behind the scheme is the name of its file: {@code
- * unix://pond.sock:1} is {@code pond.sock:1} in the working folder, and {@code unix:///run/pond} is
- * {@code /run/pond}. {@code unixs} is the same under TLS.
+ * The URL of a Unix socket. Everything after the scheme is the file name: {@code unix://pond.sock:1} is {@code pond.sock:1} in the working directory, and {@code unix:///run/pond} is {@code /run/pond}. {@code unixs} is the same with TLS.
  */
 public record SocketUrl(String scheme, String file) {
-    /** In {@code unix:2379} a host is called so. */
+    /**
+ * Excludes {@code unix:2379}, where unix is a host name.
+ */
     private static final Pattern FORM =
             Pattern.compile("(?i)(unixs?):(?://|(?!//|[0-9]+$))(\\P{Cntrl}+)");
 
@@ -34,7 +34,9 @@ public record SocketUrl(String scheme, String file) {
         return UnixDomainSocketAddress.of(file);
     }
 
-    /** Whom its certificate is for: the name before the colon, else {@code localhost}. */
+    /**
+ * The host name for certificate checks: the part before the colon, else {@code localhost}.
+ */
     public String host() {
         var parts = HOST_AND_PORT.matcher(file);
         return parts.matches() ? parts.group(1) : "localhost";

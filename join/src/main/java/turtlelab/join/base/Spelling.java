@@ -5,12 +5,16 @@ import java.util.Comparator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What somebody meant who has typed a word that nobody knows. */
+/**
+ * Suggestions for mistyped words.
+ */
 public final class Spelling {
 
     private Spelling() {}
 
-    /** The known word that is nearest, if one is near: a third of its letters may be wrong. */
+    /**
+ * The nearest known word, if at most a third of its characters differ.
+ */
     public static Optional<String> nearest(String typed, Collection<String> known) {
         var word = typed.toLowerCase(Locale.ROOT);
         return known.stream()
@@ -18,7 +22,9 @@ public final class Spelling {
                 .min(Comparator.comparingInt(it -> distance(word, it)));
     }
 
-    /** How many letters must be changed, added or left out to make one word of the other. */
+    /**
+ * The Levenshtein distance between two words.
+ */
     public static int distance(String one, String other) {
         int[] row = new int[other.length() + 1];
         for (int j = 0; j <= other.length(); j++) {

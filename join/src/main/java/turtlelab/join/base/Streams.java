@@ -3,10 +3,14 @@ package turtlelab.join.base;
 import java.io.InputStream;
 import java.io.PrintStream;
 
-/** Where a program reads and writes: stdout is for results, stderr for progress and errors. */
+/**
+ * A program's standard streams: stdout is for results, stderr for progress and errors.
+ */
 public record Streams(InputStream in, PrintStream out, PrintStream err) {
 
-    /** Those of this process. */
+    /**
+ * The streams of this process.
+ */
     public static Streams ofProcess() {
         return new Streams(System.in, System.out, System.err);
     }

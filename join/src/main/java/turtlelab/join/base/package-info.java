@@ -1,4 +1,6 @@
-/** What all programs need of the machine: time, streams, HTTP, JSON, users' files. */
+/**
+ * Utilities that all programs share: time, streams, HTTP, JSON and reading users' files.
+ */
 @NullMarked
 package turtlelab.join.base;
 

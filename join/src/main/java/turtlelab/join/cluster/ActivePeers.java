@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Reads etcd's gauge of connected peers out of its metrics. */
+/**
+ * A parser for etcd's metric of connected peers.
+ */
 final class ActivePeers {
     private static final Pattern LINE =
             Pattern.compile("etcd_network_active_peers\\{.*Remote=\"([0-9a-f]{1,16})\".*} (\\S+)");

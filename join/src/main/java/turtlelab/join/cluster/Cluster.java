@@ -16,9 +16,7 @@ import turtlelab.join.base.Json;
 import turtlelab.join.base.Reason;
 
 /**
- * A cluster behind its client URLs, through etcd's v3 JSON gateway. Reads ask one URL after the
- * other; a change goes to the next only while it cannot have been done. A learner does nothing for
- * clients, so the next one is asked then.
+ * A client for a cluster's v3 JSON gateway. Reads try each client URL in turn; a change fails over only if it cannot have been applied. A learner does not serve clients and is skipped.
  */
 public final class Cluster {
     private final List<String> clientUrls;
@@ -26,15 +24,16 @@ public final class Cluster {
     private final Pass pass;
 
     /**
-     * A cluster.
-     *
-     * @param limit of each answer
-     */
+ * Creates a client without credentials.
+ * @param limit for each request
+ */
     public Cluster(List<String> clientUrls, Duration limit) {
         this(clientUrls, limit, Pass.NONE);
     }
 
-    /** The same for who has certificates or a token. */
+    /**
+ * Creates a client with certificates or a token.
+ */
     public Cluster(List<String> clientUrls, Duration limit, Pass pass) {
         this.pass = pass;
         this.clientUrls = List.copyOf(clientUrls);
@@ -45,13 +44,19 @@ public final class Cluster {
         return clientUrls;
     }
 
-    /** A change that was made: the member it was about, and all members afterwards. */
+    /**
+ * The result of a change: the affected member, and all members afterwards.
+ */
     public record Changed(Member member, List<Member> members) {}
 
-    /** What a member says of itself. */
+    /**
+ * The status that a member reports.
+ */
     public record Status(long cluster, long member, long leader, long term, boolean learner) {}
 
-    /** All members, as the first URL that answers knows them. */
+    /**
+ * The member list from the first URL that responds.
+ */
     public List<Member> members() throws IOException, ClusterRefused {
         return members(ask("/v3/cluster/member/list", Map.of(), true));
     }
@@ -81,7 +86,9 @@ public final class Cluster {
         return ask("/v3/cluster/member/" + verb, body, false);
     }
 
-    /** What the member behind the first URL that answers says of itself. */
+    /**
+ * The status of the first member that responds.
+ */
     public Status status() throws IOException, ClusterRefused {
         var answer = ask("/v3/maintenance/status", Map.of(), true);
         return new Status(
@@ -93,9 +100,8 @@ public final class Cluster {
     }
 
     /**
-     * Which members the one behind the first URL sees as connected or not, where it tells: etcd's
-     * gauge {@code etcd_network_active_peers}.
-     */
+ * The peer connectivity that the first URL's member reports, if any, in the gauge {@code etcd_network_active_peers}.
+ */
     public Map<Long, Boolean> peersSeen() {
         try {
             var reply =
@@ -109,7 +115,9 @@ public final class Cluster {
         }
     }
 
-    /** Calls any other path of the gateway, for what may be done twice. */
+    /**
+ * Calls any other gateway path; the request must be safe to repeat.
+ */
     public JsonNode call(String path, Map<String, ?> body) throws IOException, ClusterRefused {
         return ask(path, body, true);
     }

@@ -1,6 +1,8 @@
 package turtlelab.join.cluster;
 
-/** The cluster answered, and the answer was no; the message is its own. */
+/**
+ * Thrown when the cluster's gateway returns an error; the message is the server's.
+ */
 public final class ClusterRefused extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -8,23 +10,31 @@ public final class ClusterRefused extends Exception {
         super(message);
     }
 
-    /** Whether a member without a vote said it, which leaves to others what was asked of it. */
+    /**
+ * Whether a learner rejected a request that only voters serve.
+ */
     boolean isOfLearner() {
         return String.valueOf(getMessage()).contains("not supported for learner");
     }
 
-    /** Whether the member that was named is none, or none any more. */
+    /**
+ * Whether the named member does not exist.
+ */
     public boolean isOfUnknownMember() {
         return String.valueOf(getMessage()).contains("member not found");
     }
 
-    /** Whether what was asked may be carried out all the same. */
+    /**
+ * Whether the request may still take effect.
+ */
     public boolean leavesOpen() {
         var text = String.valueOf(getMessage());
         return text.contains("timed out") || text.contains("leader changed");
     }
 
-    /** Whether asking again a little later may help. */
+    /**
+ * Whether a later retry may succeed.
+ */
     public boolean passing() {
         var text = String.valueOf(getMessage());
         return text.contains("in sync with leader")

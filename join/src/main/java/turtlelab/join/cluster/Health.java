@@ -2,15 +2,25 @@ package turtlelab.join.cluster;
 
 import java.time.Duration;
 
-/** What one probe of a member showed. */
+/**
+ * The result of one probe of a member.
+ */
 public record Health(State state, String reason, Duration took) {
-    /** Three states, because "we could not tell" must never be read as "dead". */
+    /**
+ * Three states, because an inconclusive probe must never count as dead.
+ */
     public enum State {
-        /** It answers and knows a leader. */
+        /**
+ * It responds and knows a leader.
+ */
         ALIVE,
-        /** It answers but knows no leader, or could not be asked, or somebody else sees it. */
+        /**
+ * It responds without a leader, could not be probed, or is connected to another member.
+ */
         UNKNOWN,
-        /** Nobody listens where it lives. */
+        /**
+ * Nothing listens at its address.
+ */
         DEAD
     }
 

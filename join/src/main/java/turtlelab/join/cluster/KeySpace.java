@@ -9,17 +9,20 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.StreamSupport;
 
-/** A cluster's v3 keys and leases from outside, through the JSON gateway. */
+/**
+ * A client for a cluster's v3 keys and leases, through the JSON gateway.
+ */
 public record KeySpace(Cluster cluster) {
     /**
-     * A key as it is now.
-     *
-     * @param created revision at which it came to be
-     * @param modified revision of its newest version
-     */
+ * A key with its current value.
+ * @param created its create revision
+ * @param modified its mod revision
+ */
     public record Item(String key, String value, long created, long modified) {}
 
-    /** All keys that begin so, ascending; linearizable. */
+    /**
+ * All keys with this prefix, ascending; linearizable.
+ */
     public List<Item> under(String prefix) throws IOException, ClusterRefused {
         var end = prefix.getBytes(StandardCharsets.UTF_8);
         end[end.length - 1]++;
@@ -43,7 +46,9 @@ public record KeySpace(Cluster cluster) {
         cluster.call("/v3/kv/put", putBody(key, value, lease));
     }
 
-    /** Writes a key that is not there yet; whether it was this call, or one like it before. */
+    /**
+ * Creates a key if it is absent; true if this call or an earlier identical one created it.
+ */
     public boolean create(String key, String value, long lease) throws IOException, ClusterRefused {
         var absent =
                 Map.of(
@@ -64,11 +69,10 @@ public record KeySpace(Cluster cluster) {
     }
 
     /**
-     * Writes a key that is as it was.
-     *
-     * @param modified revision of its newest version; 0 for a key that is not there
-     * @return the revision of the write; empty when the key has changed
-     */
+ * Writes a key if it is unchanged.
+ * @param modified the expected mod revision; 0 for an absent key
+ * @return the revision of the write; empty if the key has changed
+ */
     public Optional<Long> putIfAt(String key, long modified, String value)
             throws IOException, ClusterRefused {
         var put = Map.of("request_put", putBody(key, value, 0));
@@ -103,19 +107,25 @@ public record KeySpace(Cluster cluster) {
         cluster.call("/v3/kv/deleterange", Map.of("key", encoded(key)));
     }
 
-    /** A new lease. */
+    /**
+ * Grants a lease and returns its ID.
+ */
     public long grant(long seconds) throws IOException, ClusterRefused {
         var answer = cluster.call("/v3/lease/grant", Map.of("TTL", "" + seconds));
         return answer.path("ID").asLong();
     }
 
-    /** Whether the lease still runs; then it has its whole time again. */
+    /**
+ * Renews a lease; false if it has expired.
+ */
     public boolean keepAlive(long lease) throws IOException, ClusterRefused {
         var answer = cluster.call("/v3/lease/keepalive", Map.of("ID", "" + lease));
         return answer.path("result").path("TTL").asLong() > 0;
     }
 
-    /** Ends a lease, and its keys with it. */
+    /**
+ * Revokes a lease, which deletes its keys.
+ */
     public void revoke(long lease) throws IOException, ClusterRefused {
         cluster.call("/v3/lease/revoke", Map.of("ID", "" + lease));
     }

@@ -2,11 +2,15 @@ package turtlelab.join.cluster;
 
 import java.util.List;
 
-/** Addresses that on every machine mean that machine itself. */
+/**
+ * Checks for loopback URLs.
+ */
 public final class Loopback {
     private Loopback() {}
 
-    /** Whether who has only these URLs would be looked for in vain by members elsewhere. */
+    /**
+ * Whether a node has only loopback URLs although some members have other addresses.
+ */
     public static boolean misleads(List<String> own, List<String> others) {
         return own.stream().allMatch(Loopback::isOne) && !others.stream().allMatch(Loopback::isOne);
     }

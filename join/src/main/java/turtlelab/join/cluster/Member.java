@@ -15,7 +15,9 @@ public record Member(
         clientUrls = List.copyOf(clientUrls);
     }
 
-    /** As etcd prints it: without leading zeros. */
+    /**
+ * The ID as etcd prints it, without leading zeros.
+ */
     public String hex() {
         return Long.toHexString(id);
     }
@@ -29,12 +31,16 @@ public record Member(
         return !started() && peerUrls.equals(urls);
     }
 
-    /** For sentences: the name, or where a nameless one lives. */
+    /**
+ * A name for messages: the member's name, or else its ID and peer URLs.
+ */
     public String shown() {
         return name.isEmpty() ? hex() + " at " + String.join(",", peerUrls) : name;
     }
 
-    /** {@code name=url,name=url} under a name of our choice where it has none. */
+    /**
+ * Formats {@code name=url,name=url}, using the fallback if the member has no name.
+ */
     public String entry(String nameless) {
         var shown = name.isEmpty() ? nameless : name;
         return String.join(",", peerUrls.stream().map(url -> shown + "=" + url).toList());

@@ -10,14 +10,20 @@ import turtlelab.join.base.Http;
 import turtlelab.join.base.Json;
 import turtlelab.join.tls.Tls;
 
-/** What a member's peer port tells anybody who asks: that it lives, and who the members are. */
+/**
+ * A client for the HTTP endpoints of a member's peer port: liveness and the member list.
+ */
 public record PeerPort(String url, Duration limit, Tls tls) {
-    /** For who has no certificates. */
+    /**
+ * Creates a client without TLS.
+ */
     public PeerPort(String url, Duration limit) {
         this(url, limit, Tls.NONE);
     }
 
-    /** The members as this one knows them; empty when it does not answer or is not one. */
+    /**
+ * This member's view of the membership; empty if the request fails.
+ */
     public Optional<List<Member>> members() {
         try {
             return Optional.of(ask());
@@ -26,7 +32,9 @@ public record PeerPort(String url, Duration limit, Tls tls) {
         }
     }
 
-    /** The members as this one knows them; throws with the reason when it does not tell. */
+    /**
+ * This member's view of the membership; throws if the request fails.
+ */
     public List<Member> ask() throws IOException {
         var reply = PlainText.send(Http.Request.get(url + "/members"), limit, tls);
         if (reply.status() != 200) {
@@ -35,7 +43,9 @@ public record PeerPort(String url, Duration limit, Tls tls) {
         return read(Json.read(reply.body()), "id");
     }
 
-    /** Where clients reach the members, as far as they have published it and this one knows. */
+    /**
+ * The published client URLs that this member knows of.
+ */
     public List<String> clientUrls() {
         return members().stream()
                 .flatMap(List::stream)
@@ -44,7 +54,9 @@ public record PeerPort(String url, Duration limit, Tls tls) {
                 .toList();
     }
 
-    /** The cluster that it belongs to, which it knows before there is a leader. */
+    /**
+ * The cluster ID, which is available before there is a leader.
+ */
     public String clusterId() throws IOException {
         var reply = PlainText.send(Http.Request.get(url + "/members"), limit, tls);
         if (reply.clusterId().isEmpty()) {
@@ -53,7 +65,9 @@ public record PeerPort(String url, Duration limit, Tls tls) {
         return reply.clusterId();
     }
 
-    /** Throws with the reason when nobody listens there. */
+    /**
+ * Throws if the peer port does not respond successfully.
+ */
     public void probe() throws IOException {
         var reply = PlainText.send(Http.Request.get(url + "/raft/probing"), limit, tls);
         if (reply.status() != 200) {

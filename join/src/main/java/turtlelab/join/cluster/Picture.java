@@ -6,13 +6,17 @@ import java.util.List;
 import java.util.Set;
 import turtlelab.join.quorum.Voters;
 
-/** A cluster's members and how each is doing, at one moment. */
+/**
+ * A snapshot of a cluster's members and their health.
+ */
 public record Picture(List<Seen> members) {
     public Picture {
         members = List.copyOf(members);
     }
 
-    /** A member with what its probe showed. */
+    /**
+ * A member and its probe result.
+ */
     public record Seen(Member member, Health health) {}
 
     /** Lists the members and probes them all. */
@@ -27,13 +31,17 @@ public record Picture(List<Seen> members) {
         return new Picture(seen);
     }
 
-    /** As it would be without the members of these identities. */
+    /**
+ * A copy without the members that have these IDs.
+ */
     public Picture without(Set<Long> gone) {
         return new Picture(
                 members.stream().filter(seen -> !gone.contains(seen.member().id())).toList());
     }
 
-    /** What the guard counts with. */
+    /**
+ * The voter counts for the quorum guard.
+ */
     public Voters voters() {
         var voters = members.stream().filter(seen -> !seen.member().learner()).toList();
         var started = voters.stream().filter(seen -> seen.member().started()).count();

@@ -5,14 +5,20 @@ import java.time.Duration;
 import turtlelab.join.base.Http;
 import turtlelab.join.tls.Tls;
 
-/** How members are reached, by clients and by each other. */
+/**
+ * A sender of HTTP requests to members, which rejects HTTPS URLs when TLS is not configured.
+ */
 public final class PlainText {
-    /** What is said of members that want certificates. */
-    public static final String NO_TLS = "joining by itself works over http:// only";
+    /**
+ * The error for members that require TLS.
+ */
+    public static final String NO_TLS = "automatic joining works over http:// only";
 
     private PlainText() {}
 
-    /** Nothing was tried, so nothing is known about whoever lives there. */
+    /**
+ * Thrown when no request was sent, so nothing is known about the member.
+ */
     static final class NotTried extends IOException {
         private static final long serialVersionUID = 1;
 

@@ -11,14 +11,20 @@ import turtlelab.join.base.Reason;
 import turtlelab.join.cluster.Health.State;
 import turtlelab.join.tls.TlsTrouble;
 
-/** Looks whether members live, all at once, each within a time limit. */
+/**
+ * A probe that checks members concurrently, each with a timeout.
+ */
 public record Probe(Clock clock, Duration limit, Pass pass) {
-    /** Of a cluster that is open to all. */
+    /**
+ * Creates a probe without credentials.
+ */
     public Probe(Clock clock, Duration limit) {
         this(clock, limit, Pass.NONE);
     }
 
-    /** A look at each of these, in their order. */
+    /**
+ * Probes these members; the results are in the same order.
+ */
     public List<Health> at(List<Member> members) throws InterruptedException {
         try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
             var tasks = new ArrayList<Future<Health>>();
@@ -40,7 +46,9 @@ public record Probe(Clock clock, Duration limit, Pass pass) {
         }
     }
 
-    /** A look at one: alive when it knows a leader, dead only when nobody listens. */
+    /**
+ * Probes one member: alive if it knows a leader, dead only if nothing listens.
+ */
     public Health at(Member member) {
         var begin = clock.nanos();
         var led = leader(member);
@@ -62,7 +70,9 @@ public record Probe(Clock clock, Duration limit, Pass pass) {
                 clock.since(begin));
     }
 
-    /** A name that cannot be resolved was not tried, nor was TLS: the fault may be ours. */
+    /**
+ * Name resolution, routing and TLS errors are inconclusive: the fault may be local.
+ */
     private static boolean tried(List<String> reasons) {
         return !reasons.isEmpty()
                 && reasons.stream()
@@ -75,7 +85,9 @@ public record Probe(Clock clock, Duration limit, Pass pass) {
                                                 || reason.contains("not an HTTP address"));
     }
 
-    /** Why it knows no leader; empty when it does. */
+    /**
+ * The reason why it reports no leader; empty if it reports one.
+ */
     private String leader(Member member) {
         if (member.clientUrls().isEmpty()) {
             return "has published no client URL";

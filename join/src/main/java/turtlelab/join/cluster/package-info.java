@@ -1,4 +1,6 @@
-/** A running cluster as somebody outside of it sees and changes it. */
+/**
+ * Clients that inspect and change a running cluster over HTTP.
+ */
 @NullMarked
 package turtlelab.join.cluster;
 

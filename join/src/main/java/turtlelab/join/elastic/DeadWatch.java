@@ -9,8 +9,7 @@ import turtlelab.join.cluster.Picture;
 import turtlelab.join.cluster.Probe;
 
 /**
- * Makes sure that a member is dead and not merely slow: several looks in a row over a while, and no
- * other member that still has a connection to it.
+ * A detector that confirms a member is dead and not just slow: several consecutive probes must fail over a period, and no other member may be connected to it.
  */
 final class DeadWatch {
     private static final int LOOKS = 4;
@@ -27,7 +26,9 @@ final class DeadWatch {
         this.journal = journal;
     }
 
-    /** The suspects that are dead for sure, in their order. */
+    /**
+ * Returns the suspects that are confirmed dead, in order.
+ */
     List<Member> confirm(List<Member> suspects, Picture picture) throws InterruptedException {
         var left = suspects;
         var begin = clock.nanos();
@@ -50,7 +51,7 @@ final class DeadWatch {
         left.forEach(
                 member ->
                         journal.note(
-                                "%s is dead: no answer in %d looks over %.1f s"
+                                "%s is dead: no response to %d probes over %.1f s"
                                         .formatted(
                                                 member.shown(),
                                                 LOOKS,

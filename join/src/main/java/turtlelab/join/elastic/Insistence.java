@@ -9,8 +9,7 @@ import turtlelab.join.cluster.ClusterRefused;
 import turtlelab.join.cluster.Member;
 
 /**
- * Repeats a change until the cluster decides on it. etcd refuses while its own look at the members
- * is younger than five seconds, and members pass calls on to a leader that has just died.
+ * A loop that retries a change until the outcome is definite. etcd rejects changes until its peers have been connected for five seconds, and members may forward calls to a leader that has just died.
  */
 record Insistence(Cluster cluster, Clock clock) {
     static final Duration LONGEST = Duration.ofSeconds(12);
@@ -19,14 +18,15 @@ record Insistence(Cluster cluster, Clock clock) {
     /** One attempt. */
     interface Call<T> {
         /**
-         * Makes it.
-         *
-         * @param unsure whether an earlier attempt may have been carried out
-         */
+ * Makes the attempt.
+ * @param unsure whether an earlier attempt may have taken effect
+ */
         T make(boolean unsure) throws IOException, ClusterRefused;
     }
 
-    /** The answer; a refusal that is final; or, when the time is up, the last failure. */
+    /**
+ * Returns the result, or throws a permanent error or, on timeout, the last failure.
+ */
     <T> T on(Call<T> call) throws IOException, ClusterRefused, InterruptedException {
         var begin = clock.nanos();
         var unsure = false;
@@ -73,7 +73,9 @@ record Insistence(Cluster cluster, Clock clock) {
                 });
     }
 
-    /** A second addition is refused for its URLs, as a second learner, or for the quorum's sake. */
+    /**
+ * A repeated add is rejected for duplicate URLs, as a second learner, or to protect the quorum.
+ */
     private Cluster.Changed addedBefore(List<String> peerUrls, ClusterRefused refusal)
             throws IOException, ClusterRefused {
         var members = cluster.members();

@@ -10,9 +10,7 @@ import turtlelab.join.cluster.ClusterRefused;
 import turtlelab.join.cluster.KeySpace;
 
 /**
- * Lets one joiner at a time change the membership: a key of the cluster itself, created and removed
- * by compare-and-swap. A lock that nobody has touched for a while was left by a joiner that died;
- * it is taken over, by this joiner's own clock, so clocks need not agree.
+ * A lock that lets one joining node at a time change the membership. It is a key in the cluster, created and removed by compare-and-swap. A lock that stays unchanged for too long is taken over as abandoned; this is timed locally, so clocks need not agree.
  */
 final class JoinLock implements AutoCloseable {
     static final String KEY = "_turtlelab/join/lock";
@@ -28,10 +26,14 @@ final class JoinLock implements AutoCloseable {
         this.revision = revision;
     }
 
-    /** How long to wait for another joiner, and when to take him for dead. */
+    /**
+ * How long to wait for the lock, and when to consider it abandoned.
+ */
     record Patience(Duration longest, Duration abandoned) {}
 
-    /** Takes the lock; empty when another joiner keeps it for too long. */
+    /**
+ * Acquires the lock; empty on timeout.
+ */
     static Optional<JoinLock> take(
             Cluster cluster, String name, Patience patience, Clock clock, Journal journal)
             throws IOException, ClusterRefused, InterruptedException {
@@ -47,13 +49,13 @@ final class JoinLock implements AutoCloseable {
                 return Optional.of(new JoinLock(keys, journal, taken.get()));
             }
             var held = insistence.on(_ -> keys.get(KEY));
-            if (held.filter(it -> it.value().equals(own)).isPresent()) { // the answer was lost
+            if (held.filter(it -> it.value().equals(own)).isPresent()) { // the response was lost
                 return Optional.of(new JoinLock(keys, journal, held.get().modified()));
             }
             if (held.isPresent() && held.get().modified() != seen.modified()) {
                 seen = held.get();
                 seenSince = clock.nanos();
-                journal.note("another joiner, %s, is at work: waiting".formatted(joiner(seen)));
+                journal.note("another node, %s, is joining: waiting".formatted(joiner(seen)));
             }
             if (held.isPresent() && clock.since(seenSince).compareTo(patience.abandoned()) >= 0) {
                 var left = seen.modified();
@@ -75,14 +77,16 @@ final class JoinLock implements AutoCloseable {
         return held.value().replaceFirst(" .*", "");
     }
 
-    /** Gives it back, if it is still ours. */
+    /**
+ * Releases the lock if this node still holds it.
+ */
     @Override
     public void close() {
         try {
             keys.deleteIfAt(KEY, revision);
         } catch (IOException | ClusterRefused e) {
             journal.warn(
-                    "the lock %s stays until somebody takes it over: %s"
+                    "the lock %s stays until another node takes it over: %s"
                             .formatted(KEY, e.getMessage()));
         }
     }

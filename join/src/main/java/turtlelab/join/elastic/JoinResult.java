@@ -2,37 +2,54 @@ package turtlelab.join.elastic;
 
 import java.util.List;
 
-/** What joining came to. */
+/**
+ * The outcome of a join.
+ */
 public sealed interface JoinResult {
-    /** The cluster is in the making: register with the others and found it together. */
+    /**
+ * The cluster does not exist yet: register and bootstrap it with the other nodes.
+ */
     record Found(List<String> peerUrls) implements JoinResult {}
 
-    /** Go on from the data dir, with nothing changed. */
+    /**
+ * Restart from the data directory; nothing was changed.
+ */
     record Resume() implements JoinResult {}
 
     /**
-     * A running cluster knows the node now.
-     *
-     * @param initialCluster all members, the new one among them
-     * @param learner whether it has no vote yet
-     */
+ * The node is now a member of a running cluster.
+ * @param initialCluster all members, including the new one
+ * @param learner whether it is a learner
+ */
     record Join(long id, List<String> peerUrls, String initialCluster, boolean learner)
             implements JoinResult {}
 
-    /** It must not start; the cluster is not worse off than before. */
+    /**
+ * The node must not start; the cluster is no worse off than before.
+ */
     record Refused(Kind kind, String reason) implements JoinResult {}
 
-    /** Why not. */
+    /**
+ * The reason for a refusal.
+ */
     enum Kind {
-        /** What was asked for cannot be: a name that is taken, an entry that is missing. */
+        /**
+ * The request is invalid, such as a name in use or a missing member entry.
+ */
         USAGE,
         /** The quorum would be at risk. */
         GUARD,
-        /** There is no room. */
+        /**
+ * The cluster is at its maximum size.
+ */
         FULL,
-        /** Nobody answers, or the service that lists the members does not. */
+        /**
+ * No member responds, or the service that lists them does not.
+ */
         DOWN,
-        /** Somebody else joins at this moment: try again. */
+        /**
+ * Another node is joining: retry.
+ */
         RACE
     }
 }

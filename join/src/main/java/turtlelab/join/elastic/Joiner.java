@@ -21,9 +21,7 @@ import turtlelab.join.srv.DnsFailure;
 import turtlelab.join.tls.Tls;
 
 /**
- * Finds out how a node must start: found a cluster, go on, or join a running one; and for the last
- * makes the entry it needs. After elastic-etcd, with its defects mended: what it reads about
- * members it reads from members, and every change asks the guard.
+ * The procedure that decides whether a node bootstraps, resumes or joins a cluster, and adds its member entry for a join. It follows elastic-etcd with its defects fixed: membership is read from the members themselves, and every change passes the quorum guard.
  */
 public final class Joiner {
     private static final Duration PATIENCE = Duration.ofSeconds(8);
@@ -41,7 +39,9 @@ public final class Joiner {
         this.journal = journal;
     }
 
-    /** Does it all; blocks on the network, within limits. */
+    /**
+ * Runs the join; blocks on the network, with timeouts.
+ */
     public JoinResult run() throws InterruptedException {
         try {
             return decide();
@@ -75,7 +75,9 @@ public final class Joiner {
         return join(new Cluster(active, request.limits().probe()), size);
     }
 
-    /** One look is enough only where nobody can be expected to answer a little later. */
+    /**
+ * Scans again while some member can be expected to respond soon.
+ */
     private Scout.Sighting look(List<Listed> listed, OptionalInt size) throws InterruptedException {
         var scout = new Scout(request.limits(), journal);
         var sighting = scout.look(listed);
@@ -90,9 +92,8 @@ public final class Joiner {
     }
 
     /**
-     * Members that answer without a leader may be electing one, and who listens without an answer
-     * may be busy: a newcomer that took him for dead would found a second cluster beside his.
-     */
+ * Leaderless members may be in an election, and one that listens without responding may be busy. Treating them as dead would bootstrap a second cluster.
+ */
     private boolean mayWake(Scout.Sighting seen, List<Listed> listed, OptionalInt size) {
         var late = seen.late() && request.own().fresh();
         var founded = isFounded(seen, size) || seen.hasRun();
@@ -101,9 +102,8 @@ public final class Joiner {
     }
 
     /**
-     * Whether somebody shows that the cluster is there. Those who meet where a size is told start
-     * when they are complete, so any answer shows it; elsewhere the first may wait for the others.
-     */
+ * Whether the scan shows that the cluster exists. With a discovery size, members start only once all have registered, so any response proves it. Otherwise the first may still be waiting for the others.
+ */
     private static boolean isFounded(Scout.Sighting seen, OptionalInt size) {
         return !seen.active().isEmpty() || (seen.leaderless() && size.isPresent());
     }
@@ -117,14 +117,15 @@ public final class Joiner {
                                                 it.peerUrls().stream(), it.clientUrls().stream()));
         var secure = urls.filter(Tls::isWantedBy).findFirst();
         return secure.isPresent()
-                ? "no member can be asked in plain text, and %s: %s. A new node cannot join now."
+                ? "no member is reachable without TLS, and %s: %s. A new node cannot join now."
                         .formatted(secure.get(), PlainText.NO_TLS)
-                : ("Cluster is down. A new node cannot join now. Nobody who knows a leader"
-                                + " answers behind %s: start the members there")
+                : ("Cluster is down. A new node cannot join now. No member found through %s reports a leader: start the members there")
                         .formatted(where);
     }
 
-    /** Members may name a leader for a moment after the quorum is lost: then nothing is decided. */
+    /**
+ * Members may still report a leader briefly after quorum is lost; then nothing commits.
+ */
     private JoinResult join(Cluster cluster, OptionalInt size) throws InterruptedException {
         try {
             return request.own().fresh()
@@ -140,7 +141,7 @@ public final class Joiner {
     private static JoinResult undecided(String why) {
         return new Refused(
                 Kind.DOWN,
-                "Cluster decides nothing (%s). A new node cannot join now.".formatted(why));
+                "Cluster cannot commit changes (%s). A new node cannot join now.".formatted(why));
     }
 
     private OptionalInt sizeOfSource() throws IOException, RegistryRefused {
@@ -148,9 +149,9 @@ public final class Joiner {
             return source.size();
         } catch (RegistryRefused e) {
             if (request.limits().clusterSize() == JoinRequest.SIZE_OF_URL) {
-                throw new RegistryRefused(e.getMessage() + "; --cluster-size says it instead");
+                throw new RegistryRefused(e.getMessage() + "; pass --cluster-size instead");
             }
-            journal.warn(e.getMessage() + ": going by --cluster-size");
+            journal.warn(e.getMessage() + ": using --cluster-size");
             return OptionalInt.empty();
         }
     }
@@ -168,7 +169,9 @@ public final class Joiner {
                 : anyActive ? Phase.EXISTING : Phase.FOUNDING;
     }
 
-    /** How many members there may be: an override limits, it does not decide the phase. */
+    /**
+ * The maximum number of members. An override limits the size but does not decide the phase.
+ */
     private int room(OptionalInt size) {
         return switch (request.limits().clusterSize()) {
             case JoinRequest.SIZE_OF_URL -> size.orElse(Integer.MAX_VALUE);
@@ -181,7 +184,7 @@ public final class Joiner {
         var active = seen.active().size();
         return switch (phase) {
             case FOUNDING ->
-                    "new: %d listed%s, %d of them active: found the cluster with the others"
+                    "new: %d listed%s, %d of them active: bootstrap the cluster with the others"
                             .formatted(listed.size(), ofSize(size), active);
             case EXISTING ->
                     "existing: %d listed%s, %d of them active"
@@ -203,7 +206,9 @@ public final class Joiner {
                                 .collect(Collectors.joining(", ")));
     }
 
-    /** All members as a list of first members, the newcomer under its own name. */
+    /**
+ * Formats all members as an initial cluster, with the joining node under its own name.
+ */
     static String initialCluster(List<Member> members, long self, JoinRequest.Own own) {
         return members.stream()
                 .map(

@@ -21,15 +21,15 @@ import turtlelab.join.quorum.Verdict;
 import turtlelab.join.registry.RegistryRefused;
 
 /**
- * A node without data that joins a running cluster: takes the entry that waits for it, or makes
- * one, after removing whom its strategy lets it remove. Holds the join lock meanwhile, and looks at
- * the members anew before every change.
+ * The join of a node without data to a running cluster. It uses a prepared member entry, or adds one after removing the members that its strategy allows. It holds the join lock and probes the members again before every change.
  */
 final class Newcomer {
     private static final Duration QUICK_JOIN = Duration.ofSeconds(30);
     private static final Duration STEALING = Duration.ofSeconds(15);
 
-    /** What makes room, behind elastic-etcd's words. */
+    /**
+ * The fix that is appended to elastic-etcd's messages.
+ */
     private static final String ROOM = ": raise --cluster-size, or remove a member first";
 
     private static final String NO_DEAD = "full cluster and no dead member" + ROOM;
@@ -40,7 +40,9 @@ final class Newcomer {
     private final Clock clock;
     private final Journal journal;
 
-    /** Whom a dry run has only said that it would remove. */
+    /**
+ * The members that a dry run would have removed.
+ */
     private final Set<Long> removedOnPaper = new HashSet<>();
 
     Newcomer(Cluster cluster, Source source, JoinRequest request, Clock clock, Journal journal) {
@@ -51,7 +53,9 @@ final class Newcomer {
         this.journal = journal;
     }
 
-    /** Stops the join with a reason; what was done before stays done, and is safe. */
+    /**
+ * Aborts the join; earlier changes are not undone, and are safe.
+ */
     private static final class Stop extends Exception {
         private static final long serialVersionUID = 1;
         private final transient Refused refused;
@@ -63,10 +67,9 @@ final class Newcomer {
     }
 
     /**
-     * Joins.
-     *
-     * @param room how many members there may be
-     */
+ * Runs the join.
+ * @param room the maximum number of members
+ */
     JoinResult join(int room) throws IOException, ClusterRefused, InterruptedException {
         try {
             if (request.manner().strategy() == Strategy.PREPARE || request.manner().dryRun()) {
@@ -85,7 +88,9 @@ final class Newcomer {
         }
     }
 
-    /** No join takes longer than making sure of a death, and a little. */
+    /**
+ * A join takes at most the time to confirm a failure, plus a margin.
+ */
     private JoinLock.Patience patience() {
         var abandoned = request.limits().deadAfter().plus(QUICK_JOIN);
         return new JoinLock.Patience(abandoned.plus(STEALING), abandoned);
@@ -96,13 +101,13 @@ final class Newcomer {
         var picture = look();
         var prepared = prepared(picture);
         if (prepared.isPresent()) {
-            journal.note("an entry waits for this node: taking it");
+            journal.note("a member entry is prepared for this node: using it");
             return joined(cluster.members(), prepared.get());
         }
         if (request.manner().strategy() == Strategy.PREPARE) {
             throw new Stop(
                     Kind.USAGE,
-                    "no entry waits for %s: run `etcdctl member add %s --peer-urls=%s` first"
+                    "no member entry is prepared for %s: run `etcdctl member add %s --peer-urls=%s` first"
                             .formatted(
                                     String.join(",", request.own().peerUrls()),
                                     request.own().name(),
@@ -120,8 +125,7 @@ final class Newcomer {
         if (Loopback.misleads(own, others.toList())) {
             throw new Stop(
                     Kind.USAGE,
-                    ("%s would be told to members elsewhere, who cannot reach it: give"
-                                    + " --initial-advertise-peer-urls an address of the network")
+                    ("cannot advertise loopback URL %s to members on other hosts: set --initial-advertise-peer-urls to a routable address")
                             .formatted(String.join(",", own)));
         }
     }
@@ -162,7 +166,9 @@ final class Newcomer {
         };
     }
 
-    /** Our own former self, by URL or name; it must be dead, and the strategy must allow it. */
+    /**
+ * This node's stale entry, by URL or name. It must be dead, and the strategy must allow removal.
+ */
     private Optional<Member> former(Picture picture) throws InterruptedException, Stop {
         var own = request.own();
         for (var seen : picture.members()) {
@@ -174,7 +180,7 @@ final class Newcomer {
             if (!seen.health().dead()) {
                 throw new Stop(
                         Kind.USAGE,
-                        "the member %s lives at %s (%s): choose another %s"
+                        "the member %s is running at %s (%s): choose another %s"
                                 .formatted(
                                         member.shown(),
                                         String.join(",", member.peerUrls()),
@@ -184,17 +190,16 @@ final class Newcomer {
             if (request.manner().strategy() == Strategy.ADD) {
                 throw new Stop(
                         Kind.USAGE,
-                        ("the member %s is this node's former self: run `etcdctl member remove %s`,"
-                                        + " or join with --join-strategy replace")
+                        ("the member %s is this node's stale entry: run `etcdctl member remove %s`, or join with --join-strategy replace")
                                 .formatted(member.shown(), member.hex()));
             }
             if (!sameUrl && watch().confirm(List.of(member), picture).isEmpty()) {
                 throw new Stop(
                         Kind.USAGE,
-                        "the member %s may still live: choose another name"
+                        "the member %s may still be running: choose another name"
                                 .formatted(member.shown()));
             }
-            journal.note("%s is this node's former self".formatted(member.shown()));
+            journal.note("%s is this node's stale entry".formatted(member.shown()));
             return Optional.of(member);
         }
         return Optional.empty();
@@ -229,7 +234,9 @@ final class Newcomer {
         return now;
     }
 
-    /** Those that seem dead; who has never started is not dead but on its way. */
+    /**
+ * The members that appear dead. One that has never started is pending, not dead.
+ */
     private static List<Member> suspects(Picture picture) {
         return picture.members().stream()
                 .filter(seen -> seen.member().started() && seen.health().dead())
@@ -325,7 +332,7 @@ final class Newcomer {
         } catch (ClusterRefused e) {
             var text = String.valueOf(e.getMessage());
             if (text.contains("exists")) {
-                throw new Stop(Kind.RACE, "somebody else was quicker: " + text);
+                throw new Stop(Kind.RACE, "a concurrent change came first: " + text);
             }
             if (!e.passing()) {
                 throw new Stop(Kind.GUARD, "the cluster refuses: " + text);

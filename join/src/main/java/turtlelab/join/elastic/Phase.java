@@ -2,19 +2,19 @@ package turtlelab.join.elastic;
 
 import turtlelab.join.quorum.Voters;
 
-/** Whether a cluster is still to be founded. */
+/**
+ * Whether a cluster has yet to be bootstrapped.
+ */
 public enum Phase {
     FOUNDING,
     EXISTING;
 
     /**
-     * Decides by what is listed: fewer than a majority means that the founders are still gathering;
-     * all of them, that they have met; in between only a living member can tell.
-     *
-     * @param listed entries of the source
-     * @param size that the <em>source</em> says, not what a joiner wants it to become
-     * @param anyActive whether some member lives and knows a leader
-     */
+ * Decides from the number of listed members. Below a majority they are still registering; at the full size the cluster exists; in between it exists only if a member is active.
+ * @param listed entries of the source
+ * @param size as the <em>source</em> states it, not the joining node's limit
+ * @param anyActive whether some member responds and knows a leader
+ */
     public static Phase of(int listed, int size, boolean anyActive) {
         if (listed < Voters.quorum(size)) {
             return FOUNDING;

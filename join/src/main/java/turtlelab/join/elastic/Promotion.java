@@ -11,7 +11,9 @@ import turtlelab.join.cluster.ClusterRefused;
 import turtlelab.join.cluster.Member;
 import turtlelab.join.cluster.PeerPort;
 
-/** Gives a learner its vote as soon as it has caught up; the leader judges that. */
+/**
+ * A loop that promotes a learner as soon as the leader considers it caught up.
+ */
 public final class Promotion {
     private static final Duration PAUSE = Duration.ofMillis(200);
 
@@ -24,10 +26,9 @@ public final class Promotion {
     }
 
     /**
-     * Of somebody who has just joined, by the members he was told of.
-     *
-     * @param probe limit of each answer
-     */
+ * Creates one for a node that has just joined, from its initial cluster.
+ * @param probe the timeout of each request
+ */
     public static Promotion of(JoinResult.Join joined, Duration probe, Clock clock) {
         var urls =
                 Arrays.stream(joined.initialCluster().split(",", -1))
@@ -38,7 +39,9 @@ public final class Promotion {
         return new Promotion(new Cluster(urls, probe), clock);
     }
 
-    /** Waits until the member has a vote; the reason why not when it has none in time. */
+    /**
+ * Waits until the member is a voter; returns the reason on timeout.
+ */
     public Optional<String> await(long id, Duration limit) throws InterruptedException {
         var begin = clock.nanos();
         while (true) {
@@ -54,7 +57,7 @@ public final class Promotion {
         try {
             var member = cluster.members().stream().filter(it -> it.id() == id).findFirst();
             if (member.isEmpty()) {
-                return Optional.of("%x is no member".formatted(id));
+                return Optional.of("%x is not a member".formatted(id));
             }
             if (!member.get().started()) {
                 return Optional.of(member.get().shown() + " has not started");

@@ -13,8 +13,7 @@ import turtlelab.join.elastic.JoinResult.Refused;
 import turtlelab.join.registry.RegistryRefused;
 
 /**
- * A node that has data and comes back: still a member, or removed meanwhile, or moved to another
- * address, which the cluster and the source have to be told.
+ * The restart of a node that has data. It may still be a member, have been removed, or have a new address, which is then updated in the cluster and the member source.
  */
 record Returner(Cluster cluster, Source source, JoinRequest request, Clock clock, Journal journal) {
 
@@ -26,11 +25,10 @@ record Returner(Cluster cluster, Source source, JoinRequest request, Clock clock
             if (own.stored().isPresent()) {
                 return new Refused(
                         Kind.USAGE,
-                        ("this node was removed from the cluster: %x is no member any more. To join"
-                                        + " anew, clear its data dir first")
+                        ("this node was removed from the cluster: %x is no longer a member. To join again, clear its data dir first")
                                 .formatted(own.stored().get()));
             }
-            journal.warn("no member has this node's name or URLs; going by its data dir");
+            journal.warn("no member has this node's name or URLs; using its data dir");
             return new JoinResult.Resume();
         }
         var member = self.get();
@@ -51,7 +49,9 @@ record Returner(Cluster cluster, Source source, JoinRequest request, Clock clock
                 .or(() -> members.stream().filter(it -> it.name().equals(own.name())).findFirst());
     }
 
-    /** The data dir knows who it is; the cluster must know where. */
+    /**
+ * Updates the member's peer URLs; its ID stays that of the data directory.
+ */
     private JoinResult move(Member member)
             throws IOException, ClusterRefused, InterruptedException {
         var urls = request.own().peerUrls();

@@ -21,9 +21,7 @@ import turtlelab.join.cluster.PeerPort;
 import turtlelab.join.elastic.Source.Listed;
 
 /**
- * Finds the living members behind a list: each listed member is asked at its peer port for the
- * client URLs that members have published, since a guess by port takes a member that serves
- * elsewhere for dead.
+ * A scanner that finds the live members from a list. It fetches the published client URLs from each peer port, since guessing the port would treat a member on another port as dead.
  */
 final class Scout {
     private final JoinRequest.Limits limits;
@@ -35,14 +33,13 @@ final class Scout {
     }
 
     /**
-     * What was found.
-     *
-     * @param active client URLs of members that know a leader
-     * @param leaderless whether somebody answers and knows none, or does not serve clients yet
-     * @param late whether somebody listens and did not answer in time
-     * @param hasRun whether members have published client URLs, which takes a leader
-     * @param clusters identities of all clusters that answered
-     */
+ * The result of a scan.
+ * @param active client URLs of members that know a leader
+ * @param leaderless whether a member responds without a leader, or does not serve clients yet
+ * @param late whether a member listens but did not respond in time
+ * @param hasRun whether members have published client URLs, which requires a leader
+ * @param clusters the IDs of all clusters that responded
+ */
     record Sighting(
             List<String> active,
             boolean leaderless,
@@ -51,9 +48,8 @@ final class Scout {
             Set<Long> clusters) {}
 
     /**
-     * Peer and client URLs without an answer where somebody listens; peer URLs with one; the client
-     * URLs that those tell.
-     */
+ * The URLs that timed out, the peer URLs that responded, and the client URLs that those returned.
+ */
     private record Heard(Set<String> silent, Set<String> members, Set<String> published) {}
 
     Sighting look(List<Listed> listed) throws InterruptedException {
@@ -79,7 +75,7 @@ final class Scout {
             clusters.add(status.get().cluster());
             if (status.get().leader() == 0) {
                 leaderless = true;
-            } else if (!status.get().learner()) { // a learner may not be asked for the members
+            } else if (!status.get().learner()) { // a learner does not serve the member list
                 active.add(candidates.get(i));
             }
         }
@@ -89,7 +85,9 @@ final class Scout {
                 active, leaderless || starting, late, !heard.published.isEmpty(), clusters);
     }
 
-    /** Where to ask as a client: as published, and only where nobody says, by the usual port. */
+    /**
+ * The published client URLs, or the default client port if none are known.
+ */
     private Set<String> clientUrls(Listed listed, Heard heard) {
         var urls = new LinkedHashSet<>(listed.clientUrls());
         for (var peer : listed.peerUrls()) {
@@ -111,7 +109,9 @@ final class Scout {
         return urls;
     }
 
-    /** In plain text: members that want certificates of each other may serve clients without. */
+    /**
+ * Uses plain HTTP: members with peer TLS may still serve clients without it.
+ */
     private String atClientPort(String peerUrl) {
         return "http://%s:%d"
                 .formatted(UrlAuthority.of(URI.create(peerUrl)).host(), limits.clientPort());

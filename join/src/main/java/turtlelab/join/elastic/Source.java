@@ -6,36 +6,51 @@ import java.util.OptionalInt;
 import turtlelab.join.registry.RegistryRefused;
 import turtlelab.join.srv.DnsFailure;
 
-/** The port to whatever lists the members of a cluster, rightly or not. */
+/**
+ * A listing of a cluster's members, which may be inaccurate.
+ */
 public interface Source {
-    /** What it is, for people. */
+    /**
+ * A description for messages.
+ */
     String where();
 
-    /** All that it lists; entries that cannot be read are told and left out. */
+    /**
+ * All listed members; malformed entries are skipped with a warning.
+ */
     List<Listed> list(Journal journal) throws IOException, RegistryRefused, DnsFailure;
 
-    /** What it means that it lists so many, for people. */
+    /**
+ * A message that summarizes a listing of this size.
+ */
     default String told(int listed) {
         return "%s lists %d member%s".formatted(where(), listed, listed == 1 ? "" : "s");
     }
 
-    /** How many members the cluster was to have; empty where the source does not say. */
+    /**
+ * The intended cluster size; empty if the source has none.
+ */
     OptionalInt size() throws IOException, RegistryRefused;
 
-    /** Whether a cluster that is not there yet is founded through this. */
+    /**
+ * Whether a new cluster can be bootstrapped through this source.
+ */
     boolean founds();
 
-    /** Notes a member that has come; a source that cannot is put right by somebody else. */
+    /**
+ * Registers a new member; does nothing if the source is maintained externally.
+ */
     void note(String id, String value) throws IOException, RegistryRefused;
 
-    /** Forgets a member that has gone. */
+    /**
+ * Unregisters a removed member.
+ */
     void forget(String id) throws IOException, RegistryRefused;
 
     /**
-     * A listed member.
-     *
-     * @param peerUrls to ask for the members
-     * @param clientUrls to ask instead; known only where the source lists them
-     */
+ * A listed member.
+ * @param peerUrls to query for the member list
+ * @param clientUrls to query instead, if the source lists them
+ */
     record Listed(List<String> peerUrls, List<String> clientUrls) {}
 }

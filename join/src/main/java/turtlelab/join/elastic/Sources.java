@@ -14,7 +14,9 @@ import turtlelab.join.registry.RegistryRefused;
 import turtlelab.join.srv.Dns;
 import turtlelab.join.srv.DnsFailure;
 
-/** The three places where members may be listed. */
+/**
+ * Factories for the three kinds of member source.
+ */
 public final class Sources {
     private Sources() {}
 
@@ -54,7 +56,7 @@ public final class Sources {
             for (var part : entry.value().split(",", -1)) {
                 var equals = part.indexOf('=');
                 if (equals < 1 || !isUrl(part.substring(equals + 1))) {
-                    journal.warn("entry %s is no name=url: \"%s\"".formatted(entry.id(), part));
+                    journal.warn("entry %s is not name=url: \"%s\"".formatted(entry.id(), part));
                     return Optional.empty();
                 }
                 names.add(part.substring(0, equals));
@@ -173,7 +175,9 @@ public final class Sources {
         public void forget(String id) {}
     }
 
-    /** Whether it is an address of the kind that members have; IPv6 in brackets too. */
+    /**
+ * Whether the text is an HTTP or HTTPS URL with a port; bracketed IPv6 is allowed.
+ */
     static boolean isUrl(String text) {
         try {
             var uri = URI.create(text);

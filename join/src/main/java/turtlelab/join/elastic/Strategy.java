@@ -3,13 +3,21 @@ package turtlelab.join.elastic;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a newcomer may do to the membership. */
+/**
+ * The membership changes that a joining node may make.
+ */
 public enum Strategy {
-    /** Nothing: somebody has made an entry for it. */
+    /**
+ * None: its member entry was added beforehand.
+ */
     PREPARE,
-    /** Add itself while there is room. */
+    /**
+ * Add itself if the cluster is not full.
+ */
     ADD,
-    /** Take the place of its own former self, or of one dead member when there is no room. */
+    /**
+ * Replace its own stale entry, or one dead member if the cluster is full.
+ */
     REPLACE,
     /** Remove every dead member, then add itself. */
     PRUNE;
@@ -25,7 +33,9 @@ public enum Strategy {
         };
     }
 
-    /** Why a name is none, in elastic-etcd's words, and what would be one. */
+    /**
+ * elastic-etcd's error for an unknown name, followed by the valid names.
+ */
     public static String invalid(String text) {
         return "invalid join strategy \"%s\": use prepare, add, replace or prune".formatted(text);
     }

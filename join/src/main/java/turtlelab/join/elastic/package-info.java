@@ -1,4 +1,6 @@
-/** Joining a cluster that may be young, grown, full or half dead, without ever making it worse. */
+/**
+ * Safe joining of a cluster that may be bootstrapping, running, full or degraded.
+ */
 @NullMarked
 package turtlelab.join.elastic;
 

@@ -15,7 +15,9 @@ import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 
-/** Questions and answers in turn on a {@link LabSocket}, a line each. For one thread. */
+/**
+ * A connection on a {@link LabSocket} with alternating one-line requests and responses. Not thread-safe.
+ */
 public final class Conversation implements Closeable {
 
     private static final int LONGEST_LINE = 1 << 20;
@@ -27,7 +29,9 @@ public final class Conversation implements Closeable {
     private final ByteBuffer piece = ByteBuffer.allocate(8 << 10);
     private final ByteArrayOutputStream line = new ByteArrayOutputStream();
 
-    /** Only who speaks JSON pays for its classes. */
+    /**
+ * A lazy holder, so that Jackson is loaded only when JSON is used.
+ */
     private static final class Json {
         static final JsonMapper MAPPER = new JsonMapper();
     }
@@ -43,7 +47,9 @@ public final class Conversation implements Closeable {
         }
     }
 
-    /** A record as an answer. */
+    /**
+ * Encodes a record as a response line.
+ */
     public static String line(Record answer) throws IOException {
         return Json.MAPPER.writeValueAsString(answer);
     }
@@ -56,16 +62,15 @@ public final class Conversation implements Closeable {
     }
 
     /**
-     * The next line.
-     *
-     * @throws SocketTimeoutException after so much silence; it can be tried again
-     */
+ * Reads the next line.
+ * @throws SocketTimeoutException if no data arrives in time; the call may be retried
+ */
     public String hear(Duration silence) throws IOException {
         while (line.size() < LONGEST_LINE) {
             await(SelectionKey.OP_READ, silence);
             int count = other.read(piece.clear());
             if (count < 0) {
-                throw new EOFException("no whole line came");
+                throw new EOFException("connection closed before the end of the line");
             }
             line.write(piece.array(), 0, count);
             if (count > 0 && piece.get(count - 1) == '\n') {
@@ -77,12 +82,16 @@ public final class Conversation implements Closeable {
         throw new IOException("the line is too long");
     }
 
-    /** The next line as the record that it was made of. */
+    /**
+ * Reads the next line and decodes it as a record.
+ */
     public <T extends Record> T hear(Class<T> form, Duration silence) throws IOException {
         return parse(hear(silence), form);
     }
 
-    /** The record that {@link #line} was given; any other answer is an error message. */
+    /**
+ * Decodes a record encoded by {@link #line}; any other response is an error message.
+ */
     public static <T extends Record> T parse(String answer, Class<T> form) throws IOException {
         if (!answer.startsWith("{")) {
             throw new IOException(answer);

@@ -5,11 +5,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * All that is wrong with a node's disk and clock. Each one takes the place of the one before.
- *
- * @param syncMillis that each sync takes longer
- * @param offsetMillis by which the wall clock is ahead
- * @param pace of both clocks; 1 is right
+ * The complete set of a node's disk and clock faults. Each new set replaces the previous one.
+ * @param syncMillis the latency added to each sync
+ * @param offsetMillis how far the wall clock is ahead
+ * @param pace the rate of both clocks; 1 is normal
  */
 public record Hardship(
         boolean full, boolean syncFails, long syncMillis, long offsetMillis, double pace) {
@@ -21,7 +20,9 @@ public record Hardship(
                     "full=(true|false) fails=(true|false) sync=(\\d{1,9}) offset=(-?\\d{1,15})"
                             + " pace=(\\d{1,6}\\.\\d{1,9})");
 
-    /** Both at once. */
+    /**
+ * Combines two sets of faults.
+ */
     public Hardship and(Hardship other) {
         return new Hardship(
                 full || other.full,

@@ -14,13 +14,19 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 
-/** The socket in the folder of a node or a warden, for its owner alone: a line in, a line back. */
+/**
+ * The owner-only Unix control socket in the directory of a node or fault daemon. Requests and responses are single lines.
+ */
 public record LabSocket(Path data) {
 
-    /** In the environment of a node that is to have one. */
+    /**
+ * The environment variable that enables a node's control socket.
+ */
     public static final String VARIABLE = "TURTLED_LAB_SWITCH";
 
-    /** A node's answer to a hardship. */
+    /**
+ * A node's response after it has applied a request.
+ */
     public static final String DONE = "ok";
 
     /** The request that makes a node drop its unsynced writes and stop all file access. */
@@ -31,7 +37,9 @@ public record LabSocket(Path data) {
     private static final Duration FORWARD_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-    /** For who has locked the folder: one that a killed node has left is replaced. */
+    /**
+ * Binds the socket, replacing one left by a killed node. The caller must hold the directory lock.
+ */
     public ServerSocketChannel listen() throws IOException {
         Files.deleteIfExists(file());
         var server =
@@ -44,12 +52,16 @@ public record LabSocket(Path data) {
         return data.resolve(NAME);
     }
 
-    /** Calls whoever listens here. */
+    /**
+ * Connects to the socket.
+ */
     public Conversation call() throws IOException {
         return new Conversation(at(address -> SocketChannel.open(address)));
     }
 
-    /** Returns when the node is under this hardship. */
+    /**
+ * Returns once the node has applied these faults.
+ */
     public void tell(Hardship hardship) throws IOException {
         tell(hardship.line());
     }
@@ -80,7 +92,9 @@ public record LabSocket(Path data) {
         T at(UnixDomainSocketAddress address) throws IOException;
     }
 
-    /** Addresses are short, folders are not: a deep one is reached through a link. */
+    /**
+ * Socket addresses are limited in length, so a long path is reached through a symbolic link.
+ */
     private <T> T at(Opening<T> opening) throws IOException {
         if (file().toString().getBytes(UTF_8).length <= LONGEST_ADDRESS) {
             return opening.at(UnixDomainSocketAddress.of(file()));

@@ -7,12 +7,13 @@ import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /**
- * Answers the callers of a {@link LabSocket}. First questions are answered in the order of their
- * calls; whoever stays for more gets a thread of his own.
+ * The server of a {@link LabSocket}. The first request of each connection is handled in accept order; later ones are handled on a thread per connection.
  */
 public final class Reception {
 
-    /** The answer to what is no question. */
+    /**
+ * The response to an invalid request.
+ */
     public static final String NOT_UNDERSTOOD = "not understood";
 
     private static final Duration FIRST_WORD = Duration.ofSeconds(5);
@@ -24,7 +25,9 @@ public final class Reception {
     private final Supplier<Clerk> clerks;
     private final Semaphore seats = new Semaphore(MOST_CALLERS);
 
-    /** Serves one caller, and is closed when he has gone. */
+    /**
+ * A handler for one connection, which is closed with it.
+ */
     public interface Clerk extends AutoCloseable {
         String answer(String question) throws IOException;
 
@@ -49,7 +52,7 @@ public final class Reception {
                 var caller = server.accept();
                 failures = 0;
                 greet(new Conversation(caller), clerks.get());
-            } catch (IOException _) { // the caller's trouble, unless it happens to all
+            } catch (IOException _) { // one client's failure, unless it keeps happening
                 failures++;
             }
         }
@@ -76,7 +79,7 @@ public final class Reception {
             while (true) {
                 caller.say(clerk.answer(caller.hear(IDLE)));
             }
-        } catch (IOException _) { // he has gone
+        } catch (IOException _) { // the client has disconnected
             return;
         } finally {
             seats.release();

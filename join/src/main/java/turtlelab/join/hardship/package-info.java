@@ -1,4 +1,6 @@
-/** What a lab does to the disk and the clock of a node, and the socket by which it is told. */
+/**
+ * The lab's control protocol: a node's disk and clock faults, and the socket that carries them.
+ */
 @NullMarked
 package turtlelab.join.hardship;
 

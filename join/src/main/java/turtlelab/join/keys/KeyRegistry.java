@@ -13,10 +13,7 @@ import turtlelab.join.registry.Registry;
 import turtlelab.join.registry.RegistryRefused;
 
 /**
- * A token's entries in the v3 keys of any cluster, where etcd 3.6 has them: {@code
- * /_etcd/registry/TOKEN/_config/size} and {@code …/members/ID}. Whoever wants to found a cluster
- * puts the size there first. Unlike etcd's client it never overwrites another's entry: an identity
- * that comes back without its data must not vote again.
+ * A discovery registry in the v3 keys of any cluster, with etcd 3.6's layout: {@code /_etcd/registry/TOKEN/_config/size} and {@code …/members/ID}. The size must be set before bootstrap. Unlike etcd's client it never overwrites an entry when registering: a member that returns without its data must not vote again.
  */
 public final class KeyRegistry implements Registry {
     private static final Duration ANSWER = Duration.ofSeconds(5);
@@ -26,7 +23,9 @@ public final class KeyRegistry implements Registry {
     private final KeySpace keys;
     private final String root;
 
-    /** The entries of a token at the cluster behind these client URLs. */
+    /**
+ * Opens a token's registry in the cluster with these client URLs.
+ */
     public KeyRegistry(List<String> endpoints, String token) {
         this.keys = new KeySpace(new Cluster(endpoints, ANSWER));
         this.root = ROOT + token + "/";
@@ -89,7 +88,9 @@ public final class KeyRegistry implements Registry {
                 });
     }
 
-    /** Returns at once: who waits looks again in a moment, twice a second. */
+    /**
+ * Returns immediately; the caller polls twice a second.
+ */
     @Override
     public void await(long index, Duration limit) {}
 }

@@ -1,4 +1,6 @@
-/** A place to meet in the v3 keys of a running cluster: etcd 3.6's discovery. */
+/**
+ * etcd 3.6's discovery protocol, which uses the v3 keys of a running cluster.
+ */
 @NullMarked
 package turtlelab.join.keys;
 

@@ -17,23 +17,20 @@ import java.util.List;
 import turtlelab.join.base.Clock;
 
 /**
- * The clock of a lab: a small file that all its nodes map, so that their time changes at the same
- * instant and never goes back. One process sets it; nobody ever waits for another.
- *
- * <p>The file has an edition and two pages, of which the edition names one. A new page is published
- * without its beginning, and whoever sees it first fills that in. So it begins after every reading
- * that was taken by the old one, even if its writer is stopped half-way.
+ * A clock shared through a small file that all of a lab's nodes map, so that its speed changes for all at the same instant and it never goes back. It has one writer and is lock-free across processes. <p>The file holds a version and two pages, of which the version selects one. A new page is published without a start time, which its first reader fills in. It therefore starts after every reading taken with the old page, even if the writer is paused midway.
  */
 public final class LabClock {
 
-    /** In the environment of a node that is to follow it: the file. */
+    /**
+ * The environment variable that gives a node the clock file to follow.
+ */
     public static final String VARIABLE = "TURTLED_LAB_CLOCK";
 
     private static final VarHandle WORD =
             MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
     private static final List<Pace> PACES = List.of(Pace.values());
 
-    // A page: pace, leap and beginning; the same of the tempo before it, and that one's reading.
+    // Page layout: speed, fast-forward and start; the same for the previous mapping, and its reading.
     private static final int EDITION = 0;
     private static final int LEAP = 8;
     private static final int SINCE = 16;
@@ -56,14 +53,16 @@ public final class LabClock {
     /** The clock in this file; a new one runs at full speed. */
     public static LabClock open(Path path, Clock machine) throws IOException {
         try (var file = FileChannel.open(path, CREATE, READ, WRITE)) {
-            while (file.size() < SIZE) { // a hole could not be filled on a full disk
+            while (file.size() < SIZE) { // a sparse file could not be filled on a full disk
                 file.write(ByteBuffer.allocate(SIZE), 0);
             }
             return new LabClock(file.map(FileChannel.MapMode.READ_WRITE, 0, SIZE), machine);
         }
     }
 
-    /** For who only looks: the pace in a file, and full speed where there is none. */
+    /**
+ * Reads the speed without modifying the file; full speed if there is no file.
+ */
     public static Pace paceIn(Path path, Clock machine) {
         try {
             var bytes = ByteBuffer.wrap(Files.readAllBytes(path));
@@ -98,7 +97,9 @@ public final class LabClock {
         return known().tempo().leapsAt(machine.nanos());
     }
 
-    /** From now on time runs at full speed for the leap, and then at the pace. */
+    /**
+ * Runs the clock at full speed for the given duration, and then at the given speed.
+ */
     public synchronized void set(Pace pace, Duration leap) {
         var old = known();
         var before = old.tempo();
@@ -120,7 +121,7 @@ public final class LabClock {
         var now = known;
         for (long edition = edition(); edition != now.edition(); edition = edition()) {
             now = read(edition);
-            if (edition() == edition) { // else the page may have been used again meanwhile
+            if (edition() == edition) { // otherwise the page may have been reused meanwhile
                 known = now;
             }
         }
@@ -149,7 +150,9 @@ public final class LabClock {
         return Long.BYTES + (int) (edition & 1) * PAGE;
     }
 
-    /** Differs for each edition, so that a late reader begins no later one. */
+    /**
+ * The marker for no start time. It differs per version, so a late reader cannot start a newer one.
+ */
     private static long unbegun(long edition) {
         return Long.MIN_VALUE + edition;
     }

@@ -3,12 +3,16 @@ package turtlelab.join.motion;
 import java.time.Duration;
 import java.util.Locale;
 
-/** How the time of a lab runs. The order is that of the clock's file. */
+/**
+ * The speed of a lab's clock. The order of the constants is part of the clock file's format.
+ */
 public enum Pace {
     FULL(1),
     TENTH(10),
     HUNDREDTH(100),
-    /** It stands until somebody moves it. */
+    /**
+ * Manual mode: the clock is paused until it is stepped.
+ */
     HAND(0);
 
     private final int divisor;
@@ -17,12 +21,16 @@ public enum Pace {
         this.divisor = divisor;
     }
 
-    /** Seconds of the lab in one of the machine. */
+    /**
+ * Lab seconds per host second.
+ */
     public double rate() {
         return this == HAND ? 0 : 1.0 / divisor;
     }
 
-    /** How long so much of the lab's time takes; by hand, as long as the clock may stand. */
+    /**
+ * Converts lab time to host time; manual mode adds the maximum pause.
+ */
     public Duration stretch(Duration ofLab) {
         return this == HAND ? Tempo.LONGEST_REST.plus(ofLab) : ofLab.multipliedBy(divisor);
     }

@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a node shows of itself to its lab. Members go by their IDs in hex; none is an empty text.
- *
- * @param names of the members that have told theirs
- * @param roster another number after a change of members
- * @param failures calls of clients that have ended with an error
+ * The Raft state that a node reports to its lab. Members are hex IDs; an empty string means none.
+ * @param names of the members that have published one
+ * @param roster a number that changes with the membership
+ * @param failures the number of failed client calls
  */
 public record Sight(
         Standing standing,
@@ -18,24 +17,36 @@ public record Sight(
         int roster,
         long failures) {
 
-    /** Asks for all but the entries. */
+    /**
+ * The request for everything but log entries.
+ */
     public static final String QUESTION = "look";
 
-    /** At most so many entries are shown. */
+    /**
+ * The maximum number of entries in a report.
+ */
     public static final int ENTRIES = 64;
 
-    /** So many new ones at one look are more than an eye can follow, or a page can show. */
+    /**
+ * The number of new entries per poll that is too many to display one by one.
+ */
     public static final int RACE = 16;
 
-    /** Asks for the entries behind this one, or for the last ones where the node lacks it. */
+    /**
+ * The request for the entries after this one, or for the last ones if the node lacks it.
+ */
     public static String question(long index, long term) {
         return QUESTION + " " + index + " " + term;
     }
 
-    /** What a node is in its term. */
+    /**
+ * A node's role, term, leader and vote.
+ */
     public record Standing(String self, Office office, long term, String leader, String vote) {}
 
-    /** A role in Raft; {@code ASKING} is in a pre-vote. */
+    /**
+ * A Raft role; {@code ASKING} is a pre-candidate.
+ */
     public enum Office {
         FOLLOWER,
         ASKING,
@@ -45,19 +56,20 @@ public record Sight(
     }
 
     /**
-     * A node's timer, in nanoseconds of the lab.
-     *
-     * @param left until a leader's next heartbeat, or until any other's patience ends
-     * @param length of which that is left
-     * @param election the shortest election timeout
-     * @param followsLab whether it goes by the {@link LabClock}
-     * @param machine what the machine's clock showed meanwhile
-     */
+ * A node's timer, in lab nanoseconds.
+ * @param left until a leader's next heartbeat, or another role's election timeout
+ * @param length the timer's full duration
+ * @param election the minimum election timeout
+ * @param followsLab whether the node uses the {@link LabClock}
+ * @param machine the host clock's reading at that time
+ */
     public record Timing(long left, long length, long election, boolean followsLab, long machine) {}
 
     /** The end of a node's log. */
     public record Tail(long last, long commit, long applied, List<Line> entries) {}
 
-    /** An entry of the log in a word, with the beginning of its key where it has one. */
+    /**
+ * A summary of a log entry: its kind and the start of its key, if it has one.
+ */
     public record Line(long index, long term, String kind, String key) {}
 }

@@ -1,4 +1,6 @@
-/** The clock that the nodes of a lab share, and what a node shows to its lab. */
+/**
+ * The clock that a lab's nodes share, and the Raft status that they report to the lab.
+ */
 @NullMarked
 package turtlelab.join.motion;
 

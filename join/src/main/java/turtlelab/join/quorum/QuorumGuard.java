@@ -5,13 +5,7 @@ import turtlelab.join.quorum.Verdict.Allowed;
 import turtlelab.join.quorum.Verdict.Refused;
 
 /**
- * The one rule for every change of members: afterwards those that are healthy <em>now</em> must
- * still be a majority, even if the newcomer never starts. Pure arithmetic over one look at the
- * members; who changes twice looks twice.
- *
- * <p>With {@code n} voters, {@code h} of them healthy and {@code q(x) = x/2 + 1}: a voter may come
- * when {@code h >= q(n+1)}; a dead one may go when {@code h >= q(n)}; a living one when also {@code
- * h-1 >= q(n-1)}. At most one member at a time may be waiting to start or to be promoted.
+ * The safety check for every membership change: the members that are healthy <em>now</em> must still be a majority afterwards, even if a new member never starts. It is pure arithmetic on one snapshot of the members; take a new snapshot for each change. <p>With {@code n} voters, {@code h} of them healthy and {@code q(x) = x/2 + 1}: a voter may be added if {@code h >= q(n+1)}; a dead one removed if {@code h >= q(n)}; a healthy one if also {@code h-1 >= q(n-1)}. At most one member at a time may be waiting to start or to be promoted.
  */
 public final class QuorumGuard {
     private QuorumGuard() {}
@@ -43,22 +37,26 @@ public final class QuorumGuard {
                         : "add the newcomer as a learner");
     }
 
-    /** Whether a learner may be added: it has no vote, but only one may be on its way. */
+    /**
+ * Whether a learner may be added: it does not vote, but only one may be pending.
+ */
     public static Verdict addLearner(Voters now, int learners) {
         if (now.unstarted() > 0) {
             return oneAtATime(now);
         }
         if (learners > 0) {
             return new Refused(
-                    now + ". A learner is on its way already.",
+                    now + ". A learner is already pending.",
                     "promote or remove that learner first");
         }
         return now.hasQuorum()
-                ? new Allowed(now + ". A learner has no vote: that stays.", Optional.empty())
+                ? new Allowed(now + ". A learner does not vote, so the quorum is unchanged.", Optional.empty())
                 : noQuorum(now);
     }
 
-    /** Whether a learner that has caught up may get its vote. */
+    /**
+ * Whether a learner that has caught up may be promoted.
+ */
     public static Verdict promote(Voters now) {
         var voters = now.count() + 1;
         var sums =
@@ -106,7 +104,9 @@ public final class QuorumGuard {
         };
     }
 
-    /** What becomes of the cluster when so many healthy voters end now. */
+    /**
+ * Whether the cluster keeps its quorum if this many healthy voters stop now.
+ */
     public static Verdict lose(Voters now, int ending) {
         if (!now.hasQuorum()) {
             return noQuorum(now);
@@ -118,13 +118,13 @@ public final class QuorumGuard {
                         sums + ".",
                         later.tolerance() > 0
                                 ? Optional.empty()
-                                : Optional.of("not one more may fail then"))
+                                : Optional.of("no further failure is tolerated then"))
                 : new Refused(sums + ": writes would stop.", insteadOfLosing(now));
     }
 
     private static String insteadOfLosing(Voters now) {
         if (now.tolerance() > 0) {
-            return "end %d at a time, and bring %s back before the next"
+            return "stop %d at a time, and bring %s back before the next"
                     .formatted(now.tolerance(), now.tolerance() == 1 ? "it" : "them");
         }
         return now.down() > 0
@@ -140,7 +140,7 @@ public final class QuorumGuard {
 
     private static Verdict noQuorum(Voters now) {
         return new Refused(
-                now + ": the quorum is lost, nothing can be decided.",
+                now + ": the quorum is lost, nothing can be committed.",
                 "bring members back until %s healthy".formatted(Voters.are(now.quorum())));
     }
 }

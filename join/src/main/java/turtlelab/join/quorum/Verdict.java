@@ -2,12 +2,18 @@ package turtlelab.join.quorum;
 
 import java.util.Optional;
 
-/** What the guard says about a change of members, with the arithmetic that led there. */
+/**
+ * The quorum guard's decision on a membership change, with its calculation.
+ */
 public sealed interface Verdict {
-    /** The sums, for people. */
+    /**
+ * The calculation, as a message.
+ */
     String arithmetic();
 
-    /** The change keeps the cluster alive, whatever becomes of the newcomer. */
+    /**
+ * The change keeps the cluster available, even if a new member never starts.
+ */
     record Allowed(String arithmetic, Optional<String> warning) implements Verdict {}
 
     /** The change could cost the quorum. */

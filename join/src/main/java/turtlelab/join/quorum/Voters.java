@@ -1,10 +1,8 @@
 package turtlelab.join.quorum;
 
 /**
- * The voting members at one moment, as the <em>committed</em> membership counts them: whoever was
- * added counts, whether it ever ran or not.
- *
- * @param started those that have run once and told their names
+ * The voter counts of the <em>committed</em> membership, which includes members that have never run.
+ * @param started those that have run and published their names
  * @param unstarted those that were added and have never been seen
  * @param healthy those that answered the probe and agree on a leader
  */
@@ -16,12 +14,16 @@ public record Voters(int started, int unstarted, int healthy) {
         }
     }
 
-    /** Members that have all been started, so many of which are down. */
+    /**
+ * The counts for members that have all started, of which some are down.
+ */
     public static Voters of(int members, int down) {
         return new Voters(members, 0, members - down);
     }
 
-    /** All of them: what a majority is a majority of. */
+    /**
+ * The total number of voters.
+ */
     public int count() {
         return started + unstarted;
     }
@@ -30,17 +32,23 @@ public record Voters(int started, int unstarted, int healthy) {
         return count() - healthy;
     }
 
-    /** The least number that decides. */
+    /**
+ * The size of a majority.
+ */
     public int quorum() {
         return quorum(count());
     }
 
-    /** The least number that decides among so many voters. */
+    /**
+ * The size of a majority of this many voters.
+ */
     public static int quorum(int voters) {
         return voters / 2 + 1;
     }
 
-    /** Whether writes go on. */
+    /**
+ * Whether enough voters are healthy to commit writes.
+ */
     public boolean hasQuorum() {
         return healthy >= quorum();
     }

@@ -1,4 +1,6 @@
-/** The arithmetic of majorities, and the one guard that every change of members asks. */
+/**
+ * Quorum arithmetic, and the guard that checks every membership change.
+ */
 @NullMarked
 package turtlelab.join.quorum;
 

@@ -5,17 +5,14 @@ import java.net.URISyntaxException;
 import turtlelab.join.base.UrlAuthority;
 
 /**
- * Where a discovery service keeps the entries of one new cluster; the last part of its path is the
- * token.
- *
- * @param text as given, without a slash at its end
+ * The URL of one new cluster at a discovery service; its last path segment is the token.
+ * @param text as given, without a trailing slash
  */
 public record DiscoveryUrl(String text) {
     /**
-     * Reads one.
-     *
-     * @throws IllegalArgumentException saying what is wrong with it
-     */
+ * Parses a URL.
+ * @throws IllegalArgumentException if it is invalid
+ */
     public static DiscoveryUrl parse(String given) {
         if (given.isBlank()) {
             throw new IllegalArgumentException("discovery-url must be set");
@@ -37,7 +34,9 @@ public record DiscoveryUrl(String text) {
         return new DiscoveryUrl(given.strip().replaceAll("/+$", ""));
     }
 
-    /** The key below it. */
+    /**
+ * The URL of a key under this token.
+ */
     String key(String name) {
         return text + "/" + name;
     }

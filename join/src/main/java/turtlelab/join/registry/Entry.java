@@ -1,8 +1,7 @@
 package turtlelab.join.registry;
 
 /**
- * One member that has registered: its identity in hexadecimal, and {@code name=url,name=url}.
- *
- * @param createdIndex when; the first so many are the members
+ * A registered member: its ID in hexadecimal, and {@code name=url,name=url}.
+ * @param createdIndex the registration order; the earliest entries form the cluster
  */
 public record Entry(String id, String value, long createdIndex) {}

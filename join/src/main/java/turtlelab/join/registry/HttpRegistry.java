@@ -13,7 +13,9 @@ import turtlelab.join.base.Http.Reply;
 import turtlelab.join.base.Http.Request;
 import turtlelab.join.base.Json;
 
-/** A token's entries at a discovery service, or in the v2 keys of any etcd. */
+/**
+ * A discovery registry at a discovery service, or in the v2 keys of any etcd.
+ */
 public final class HttpRegistry implements Registry {
     private static final Duration ANSWER = Duration.ofSeconds(5);
     private static final int KEY_NOT_FOUND = 100;
@@ -89,7 +91,7 @@ public final class HttpRegistry implements Registry {
                 throw refused(reply);
             }
         } catch (SocketTimeoutException _) {
-            return; // Nothing happened: who waits looks again.
+            return; // No change: the caller polls again.
         }
     }
 
@@ -119,7 +121,9 @@ public final class HttpRegistry implements Registry {
         return answer;
     }
 
-    /** Such as {@code 100: Key not found (/disc/none) [6]}, as etcd's client says it. */
+    /**
+ * Formats the error as etcd's client does: {@code 100: Key not found (/disc/none) [6]}.
+ */
     private static RegistryRefused refused(Reply reply) {
         var error = Json.read(reply.body());
         return error.path("errorCode").isInt()

@@ -5,16 +5,17 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * All entries in the order in which they came.
- *
- * @param index of the service at that moment; waiting goes on behind it
+ * A token's entries in registration order.
+ * @param index the service's index at that time, after which a watch resumes
  */
 public record Listing(List<Entry> entries, long index) {
     public Listing {
         entries = entries.stream().sorted(Comparator.comparingLong(Entry::createdIndex)).toList();
     }
 
-    /** The first so many: those that make the cluster. */
+    /**
+ * The earliest entries, which form the cluster.
+ */
     Listing first(int size) {
         return new Listing(entries.subList(0, Math.min(size, entries.size())), index);
     }
@@ -23,7 +24,9 @@ public record Listing(List<Entry> entries, long index) {
         return entries.stream().anyMatch(entry -> entry.id().equals(id));
     }
 
-    /** All values as one list of first members. */
+    /**
+ * All values joined as an initial cluster.
+ */
     String initialCluster() {
         return entries.stream().map(Entry::value).collect(Collectors.joining(","));
     }

@@ -1,17 +1,27 @@
 package turtlelab.join.registry;
 
-/** How registering went. */
+/**
+ * The outcome of registering with a discovery service.
+ */
 public sealed interface Registered {
-    /** All founders are there: {@code name=url,...}. */
+    /**
+ * All initial members have registered: {@code name=url,...}.
+ */
     record Complete(String initialCluster) implements Registered {}
 
-    /** So many had registered before. */
+    /**
+ * The cluster was already full.
+ */
     record Full(int size) implements Registered {}
 
-    /** This identity had registered before, from a data dir that is gone. */
+    /**
+ * This member ID has registered before, from a data directory that is gone.
+ */
     record DuplicateId() implements Registered {}
 
-    /** Two of the founders have one name. */
+    /**
+ * Two initial members have the same name.
+ */
     record DuplicateName() implements Registered {}
 
     /** The token cannot be used. */

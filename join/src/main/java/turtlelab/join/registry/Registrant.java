@@ -9,9 +9,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.join.base.Clock;
 
 /**
- * Registers one member of a new cluster and waits for the others, as etcd does: look whether there
- * is room, register, look again, wait until all are there. An unreachable service is asked again
- * for ever, less and less often.
+ * A client that registers one member of a new cluster as etcd does: check that it is not full, register, check again, and wait for the others. An unreachable service is retried with exponential backoff.
  */
 public final class Registrant {
     private static final Logger LOG = LoggerFactory.getLogger(Registrant.class);
@@ -26,11 +24,10 @@ public final class Registrant {
     private int retries;
 
     /**
-     * A registrant.
-     *
-     * @param where the service, for the log
-     * @param mostRetries while the service cannot be reached
-     */
+ * Creates the client.
+ * @param where the service, for the log
+ * @param mostRetries while the service is unreachable
+ */
     public Registrant(Registry registry, String where, Clock clock, int mostRetries) {
         this.registry = registry;
         this.where = where;
@@ -38,12 +35,16 @@ public final class Registrant {
         this.mostRetries = mostRetries;
     }
 
-    /** Something to ask the service. */
+    /**
+ * A request to the service.
+ */
     private interface Call<T> {
         T ask() throws IOException, RegistryRefused;
     }
 
-    /** The service stays out of reach. */
+    /**
+ * Thrown when the service is still unreachable after all retries.
+ */
     private static final class GivenUp extends Exception {
         private static final long serialVersionUID = 1;
     }
@@ -116,7 +117,9 @@ public final class Registrant {
         }
     }
 
-    /** A service that cannot wait is asked now and then instead. */
+    /**
+ * Falls back to polling if the service does not support waiting.
+ */
     private void await(long index) throws InterruptedException {
         var begin = clock.nanos();
         try {

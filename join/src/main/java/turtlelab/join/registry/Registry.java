@@ -5,12 +5,12 @@ import java.time.Duration;
 import java.util.Optional;
 
 /**
- * The port to the entries of one token. Every method throws {@link IOException} when the service
- * cannot be reached or does not speak the protocol, and {@link RegistryRefused} when it answers
- * that it will not.
+ * The entries of one discovery token. Every method throws {@link IOException} if the service is unreachable or violates the protocol, and {@link RegistryRefused} if it returns an error.
  */
 public interface Registry {
-    /** How many members the cluster shall have; empty when nobody has said. */
+    /**
+ * The configured cluster size; empty if it is not set.
+ */
     Optional<String> size() throws IOException, RegistryRefused;
 
     Listing list() throws IOException, RegistryRefused;
@@ -21,12 +21,13 @@ public interface Registry {
     /** Registers or overwrites. */
     void put(String id, String value) throws IOException, RegistryRefused;
 
-    /** Takes an entry away; false when there was none. */
+    /**
+ * Deletes an entry; false if there was none.
+ */
     boolean delete(String id) throws IOException, RegistryRefused;
 
     /**
-     * Waits until something changes behind the index, or the time is up, or the service has had
-     * enough of waiting; who wants to know looks again.
-     */
+ * Waits for a change after the index. It may also return on a client or server timeout, so the caller must list again.
+ */
     void await(long index, Duration limit) throws IOException, RegistryRefused;
 }

@@ -1,6 +1,8 @@
 package turtlelab.join.registry;
 
-/** The discovery service answered that it will not; the message is its own, in etcd's form. */
+/**
+ * Thrown when the discovery service returns an error; the message is its own, in etcd's format.
+ */
 public final class RegistryRefused extends Exception {
     private static final long serialVersionUID = 1;
 

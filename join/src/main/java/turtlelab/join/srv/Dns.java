@@ -4,20 +4,23 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-/** The port to DNS. */
+/**
+ * A DNS resolver for SRV discovery.
+ */
 public interface Dns {
     /**
-     * The targets of a service, in the order in which they came.
-     *
-     * @param service such as {@code etcd-server}
-     */
+ * The SRV targets of a service, in response order.
+ * @param service such as {@code etcd-server}
+ */
     List<SrvTarget> targets(String service, String domain) throws DnsFailure;
 
     /**
-     * How long a miss may be remembered: the minimum of the domain's SOA; empty when none is seen.
-     */
+ * The negative caching TTL from the domain's SOA record; empty if there is none.
+ */
     Optional<Duration> missRemembered(String domain);
 
-    /** The addresses of a host, ascending; an address stands for itself. */
+    /**
+ * The sorted addresses of a host; a literal address resolves to itself.
+ */
     List<String> addresses(String host) throws DnsFailure;
 }

@@ -1,6 +1,8 @@
 package turtlelab.join.srv;
 
-/** A look-up that gave nothing; the message has Go's form, which etcd's users know. */
+/**
+ * Thrown when a lookup returns no records. The message has Go's format, as in etcd.
+ */
 public final class DnsFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -11,7 +13,9 @@ public final class DnsFailure extends Exception {
         this.missing = missing;
     }
 
-    /** Whether the server said that there is no such thing, rather than nothing at all. */
+    /**
+ * Whether the server reported that the record does not exist, as opposed to failing.
+ */
     public boolean missing() {
         return missing;
     }

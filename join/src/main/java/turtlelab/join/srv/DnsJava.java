@@ -21,8 +21,7 @@ import org.xbill.DNS.TextParseException;
 import org.xbill.DNS.Type;
 
 /**
- * DNS by dnsjava, without a cache, so that what changes is seen at once. Asks the machine's
- * resolver, or a server of one's choice, as if from an address of one's choice.
+ * An uncached resolver based on dnsjava, so changes are visible immediately. It queries the system's resolver or a given server, optionally from a given source address.
  */
 public final class DnsJava implements Dns {
     private static final int PORT = 53;
@@ -35,17 +34,18 @@ public final class DnsJava implements Dns {
         this.where = where;
     }
 
-    /** Whatever the machine is set up to ask. */
+    /**
+ * Uses the system's DNS configuration.
+ */
     public static DnsJava ofThisMachine() {
         return new DnsJava(null, "");
     }
 
     /**
-     * One server.
-     *
-     * @param from the address to ask from; empty for any
-     * @param limit of each try
-     */
+ * Uses one server.
+ * @param from the source address; empty for any
+ * @param limit for each attempt
+ */
     public static DnsJava at(InetSocketAddress server, Optional<String> from, Duration limit) {
         var resolver = new SimpleResolver(server);
         resolver.setTimeout(limit);
@@ -65,7 +65,7 @@ public final class DnsJava implements Dns {
         var port = hasPort ? text.substring(colon + 1) : String.valueOf(PORT);
         var host = (hasPort ? text.substring(0, colon) : text).replaceAll("[\\[\\]]", "");
         if (host.isEmpty() || !port.matches("\\d{1,5}") || Integer.parseInt(port) > 65_535) {
-            throw new IllegalArgumentException("\"" + text + "\" is no host:port");
+            throw new IllegalArgumentException("\"" + text + "\" is not host:port");
         }
         var address = new InetSocketAddress(host, Integer.parseInt(port));
         if (address.isUnresolved()) {
@@ -120,7 +120,7 @@ public final class DnsJava implements Dns {
     static String writtenOut(String address) {
         try {
             return InetAddress.ofLiteral(address).getHostAddress();
-        } catch (IllegalArgumentException _) { // it is none, as whoever connects to it will tell
+        } catch (IllegalArgumentException _) { // not an address; connecting to it will report that
             return address;
         }
     }
@@ -153,7 +153,9 @@ public final class DnsJava implements Dns {
         return host.contains(":") || host.matches("[0-9.]+");
     }
 
-    /** The machine knows more than DNS does: its own hosts file. */
+    /**
+ * Uses the system resolver, which also reads the hosts file.
+ */
     private static List<String> systemAddresses(String host) throws DnsFailure {
         try {
             return Arrays.stream(InetAddress.getAllByName(host))

@@ -11,29 +11,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Lets a whole process ask a name server of its own for every name, and the machine only for what
- * that one does not know. Without such a server names mean what they mean on the machine; in
- * particular this keeps dnsjava from taking over, which it does wherever its jar is found first.
+ * A resolver provider that sends all of a process's lookups to a configured name server, and falls back to the system resolver. Without a server it only uses the system resolver, which also keeps dnsjava from taking over when its jar is found first.
  */
 public final class OwnNameServer extends InetAddressResolverProvider {
     private static final Duration LIMIT = Duration.ofSeconds(2);
     private static volatile Optional<DnsJava> server = Optional.empty();
 
-    /** From now on this process asks {@code host:port} first. */
+    /**
+ * Makes this process query {@code host:port} first.
+ */
     public static void use(String hostPort) {
         server = Optional.of(DnsJava.at(DnsJava.server(hostPort), Optional.empty(), LIMIT));
     }
 
     /**
-     * Has each name looked up anew, as Go does: Java would remember an address for 30 s and a miss
-     * for 10. Counts only before the first name is asked for.
-     */
+ * Disables the JVM's DNS cache, to match Go: Java would cache an address for 30 s and a miss for 10. Takes effect only before the first lookup.
+ */
     public static void rememberNothing() {
         Security.setProperty("networkaddress.cache.ttl", "0");
         Security.setProperty("networkaddress.cache.negative.ttl", "0");
     }
 
-    /** Whom this process asks. */
+    /**
+ * The resolver that this process uses.
+ */
     public static DnsJava dns() {
         return server.orElseGet(DnsJava::ofThisMachine);
     }

@@ -13,8 +13,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.join.base.UrlAuthority;
 
 /**
- * Makes the list of first members out of SRV records, by the rules of etcd 3.5: the secure and the
- * plain service together; whoever lives where we do gets our name, the others get numbers.
+ * A builder of the initial cluster from SRV records, by the rules of etcd 3.5. It combines the TLS and the plain service; the target at this node's address gets its name, the others get numbers.
  */
 public final class SrvCluster {
     private static final Logger LOG = LoggerFactory.getLogger(SrvCluster.class);
@@ -26,10 +25,9 @@ public final class SrvCluster {
     }
 
     /**
-     * Where to look, and who asks.
-     *
-     * @param suffix {@code --discovery-srv-name}; may be empty
-     */
+ * The domain to query, and the querying node.
+ * @param suffix {@code --discovery-srv-name}; may be empty
+ */
     public record Question(String domain, String suffix, String name, List<String> peerUrls) {
         public Question {
             peerUrls = List.copyOf(peerUrls);
@@ -41,12 +39,11 @@ public final class SrvCluster {
     }
 
     /**
-     * What was found.
-     *
-     * @param entries {@code name=url}
-     * @param targets {@code host:port} of every record, resolvable or not
-     * @param problems why some records do not count
-     */
+ * The result of a lookup.
+ * @param entries {@code name=url}
+ * @param targets {@code host:port} of every record, resolvable or not
+ * @param problems why records were skipped
+ */
     public record Found(List<String> entries, Set<String> targets, List<String> problems) {
         public String initialCluster() {
             return String.join(",", entries);
@@ -54,10 +51,9 @@ public final class SrvCluster {
     }
 
     /**
-     * Looks once.
-     *
-     * @throws DnsFailure when there is nothing to be had
-     */
+ * Queries once.
+ * @throws DnsFailure if there is no usable record
+ */
     public Found look(Question question) throws DnsFailure {
         var search = new Search(question);
         var secure = search.take("https", question.service("etcd-server-ssl"));
@@ -91,7 +87,9 @@ public final class SrvCluster {
             }
         }
 
-        /** Why a service gave nothing; empty when it gave something. */
+        /**
+ * Adds a service's records; returns the error if the lookup fails.
+ */
         Optional<String> take(String scheme, String service) {
             try {
                 var records = dns.targets(service, question.domain());
@@ -138,7 +136,9 @@ public final class SrvCluster {
         }
     }
 
-    /** The table that explains why nobody in DNS is us. */
+    /**
+ * Explains why no SRV record matches this node.
+ */
     public static String comparison(Question question, Found found) {
         return "SRV records lead to %s; our own peer URLs are %s%s"
                 .formatted(

@@ -7,8 +7,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 
 /**
- * Finds client URLs in SRV records, best first: by priority, and among equals by chance in
- * proportion to their weights (RFC 2782). etcd takes them in whatever order they come.
+ * A lookup of client URLs in SRV records, ordered by priority and then randomly by weight (RFC 2782). etcd uses the response order.
  */
 public final class SrvEndpoints {
     private final Dns dns;
@@ -20,12 +19,11 @@ public final class SrvEndpoints {
     }
 
     /**
-     * The client URLs behind a domain: secure ones, then plain ones.
-     *
-     * @param suffix {@code --discovery-srv-name}; may be empty
-     * @param withPlain whether {@code http} ones count
-     * @throws DnsFailure when there are none; tells both reasons
-     */
+ * A domain's client URLs: HTTPS first, then HTTP.
+ * @param suffix {@code --discovery-srv-name}; may be empty
+ * @param withPlain whether to include {@code http} URLs
+ * @throws DnsFailure with both reasons if there are none
+ */
     public List<String> find(String domain, String suffix, boolean withPlain) throws DnsFailure {
         var tail = suffix.isEmpty() ? "" : "-" + suffix;
         var urls = new ArrayList<String>();
@@ -64,7 +62,9 @@ public final class SrvEndpoints {
                 .toList();
     }
 
-    /** Those of weight 0 stand in front of the sum, as the RFC asks, so that they have a chance. */
+    /**
+ * Targets of weight 0 come first in the running sum, as the RFC requires, so they can be drawn.
+ */
     private List<SrvTarget> drawn(List<SrvTarget> equals) {
         var left = new ArrayList<>(equals);
         left.sort(Comparator.comparingInt(SrvTarget::weight));

@@ -1,12 +1,13 @@
 package turtlelab.join.srv;
 
 /**
- * Where an SRV record points.
- *
- * @param host without a dot at its end
+ * The target of an SRV record.
+ * @param host without a trailing dot
  */
 public record SrvTarget(int priority, int weight, int port, String host) {
-    /** As it stands in a URL. */
+    /**
+ * The host and port in URL syntax.
+ */
     public String hostPort() {
         return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
     }

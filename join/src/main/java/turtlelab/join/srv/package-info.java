@@ -1,4 +1,6 @@
-/** Finding the first members, or the endpoints, in DNS SRV records. */
+/**
+ * Discovery of initial members and client endpoints through DNS SRV records.
+ */
 @NullMarked
 package turtlelab.join.srv;
 

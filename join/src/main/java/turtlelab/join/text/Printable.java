@@ -4,9 +4,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Others' text on its way to a terminal, which must not take any of it for a command. */
+/**
+ * A sanitizer for untrusted text, so that a terminal interprets none of it as a control sequence.
+ */
 public final class Printable {
-    /** Controls, marks that turn the direction, line ends; the joiners of words and emoji stay. */
+    /**
+ * Control, direction and line-break characters; joiners in words and emoji are kept.
+ */
     private static final Pattern UNSEEN =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\x{200c}\\x{200d}]]");
 
@@ -17,12 +21,16 @@ public final class Printable {
         return line(text, "?");
     }
 
-    /** The same with another text in their place. */
+    /**
+ * One line, with the given replacement for each such character.
+ */
     public static String line(String text, String instead) {
         return UNSEEN.matcher(text).replaceAll(Matcher.quoteReplacement(instead));
     }
 
-    /** The same with their numbers in their place, as Java and JSON spell them. */
+    /**
+ * Replaces each such character by its Unicode escape, as in Java and JSON.
+ */
     public static String spelt(String text) {
         return UNSEEN.matcher(text).replaceAll(it -> Matcher.quoteReplacement(numbers(it.group())));
     }

@@ -7,18 +7,21 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 
 /**
- * Replaces a small file in one step: a reader finds the old text or the new one, also when the
- * writer is killed. Nothing is synced. The file's folder must be there.
+ * Atomic replacement of a small file: a reader sees the old or the new content, even if the writer is killed. Nothing is synced. The parent directory must exist.
  */
 public final class WholeFile {
     private WholeFile() {}
 
-    /** For one writer at a time; the file gets the usual rights. */
+    /**
+ * Writes with default permissions; for one writer at a time.
+ */
     public static void write(Path file, String text) {
         replace(file, file.resolveSibling(file.getFileName() + ".new"), text);
     }
 
-    /** For any number of writers; only its owner can read the file. */
+    /**
+ * Writes with owner-only permissions; safe for concurrent writers.
+ */
     public static void writePrivately(Path file, String text) {
         try {
             var folder = file.toAbsolutePath().resolveSibling("");

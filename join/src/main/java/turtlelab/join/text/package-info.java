@@ -1,4 +1,6 @@
-/** Text on its way out: into a file as a whole, or harmlessly onto a terminal. */
+/**
+ * Text output: atomic file writes, and sanitizing for terminals.
+ */
 @NullMarked
 package turtlelab.join.text;
 

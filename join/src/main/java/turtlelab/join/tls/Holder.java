@@ -12,12 +12,16 @@ import java.util.stream.Stream;
 import javax.naming.NamingException;
 import javax.naming.ldap.LdapName;
 
-/** Whom a certificate is for, and for how long. */
+/**
+ * A view of a certificate's subject names and validity period.
+ */
 public record Holder(X509Certificate certificate) {
     private static final int DNS_NAME = 2;
     private static final int ADDRESS = 7;
 
-    /** Empty when it has none; of several the last, as in Go. */
+    /**
+ * The common name, or empty if there is none. Of several, the last is used, as in Go.
+ */
     public String commonName() {
         try {
             var name = "";
@@ -30,7 +34,7 @@ public record Holder(X509Certificate certificate) {
             }
             return name;
         } catch (NamingException e) {
-            throw new IllegalStateException("the JDK reads the names that it writes", e);
+            throw new IllegalStateException("cannot parse a subject name that the JDK produced", e);
         }
     }
 
@@ -43,7 +47,9 @@ public record Holder(X509Certificate certificate) {
         return Stream.concat(names().stream(), alternatives(ADDRESS).stream()).toList();
     }
 
-    /** Whether it is valid for a name or an address; asks no resolver. */
+    /**
+ * Whether it is valid for a host name or address; does no DNS lookup.
+ */
     public boolean isFor(String host) {
         var address = address(host);
         if (address.isPresent()) {
@@ -75,13 +81,15 @@ public record Holder(X509Certificate certificate) {
         }
     }
 
-    @SuppressWarnings("JavaUtilDate") // certificates know no other
+    @SuppressWarnings("JavaUtilDate") // the certificate API uses Date
     public Instant end() {
         return certificate.getNotAfter().toInstant();
     }
 
-    /** Why it does not count at that time, in Go's words, with the fix. */
-    @SuppressWarnings("JavaUtilDate") // certificates know no other
+    /**
+ * Go's error, with the fix, if the certificate is not valid at that time.
+ */
+    @SuppressWarnings("JavaUtilDate") // the certificate API uses Date
     public Optional<String> untimely(Instant now) {
         var begin = certificate.getNotBefore().toInstant();
         var words = "x509: certificate has expired or is not yet valid: current time is ";
@@ -113,7 +121,7 @@ public record Holder(X509Certificate certificate) {
                     .filter(it -> it.getFirst().equals(kind))
                     .map(it -> String.valueOf(it.get(1)))
                     .toList();
-        } catch (CertificateParsingException _) { // then it is valid for none
+        } catch (CertificateParsingException _) { // then it is valid for no host
             return List.of();
         }
     }

@@ -43,7 +43,7 @@ final class KeyForms {
                 }
                 default -> der;
             };
-        } catch (RuntimeException e) { // Bouncy Castle has many kinds for malformed input
+        } catch (RuntimeException e) { // Bouncy Castle throws many types for malformed input
             throw new IOException("malformed private key", e);
         }
     }

@@ -36,8 +36,10 @@ import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.bouncycastle.util.IPAddress;
 
-/** Makes certificates and lists of revocations. */
-@SuppressWarnings("JavaUtilDate") // certificates know no other
+/**
+ * An issuer of certificates and certificate revocation lists.
+ */
+@SuppressWarnings("JavaUtilDate") // the certificate API uses Date
 public final class Mint {
     /** For machines whose clocks are behind. */
     private static final Duration LEEWAY = Duration.ofDays(1);
@@ -47,11 +49,10 @@ public final class Mint {
     private final KeyPair signer;
 
     /**
-     * What a certificate says.
-     *
-     * @param commonName may be empty
-     * @param hosts names and addresses; without any it is for clients only
-     */
+ * The content of a certificate to issue.
+ * @param commonName may be empty
+ * @param hosts names and addresses; without any it is a client-only certificate
+ */
     public record Order(String organisation, String commonName, List<String> hosts, Instant end) {
         X500Name subject() {
             var name = new X500NameBuilder().addRDN(BCStyle.O, new DERUTF8String(organisation));
@@ -62,7 +63,9 @@ public final class Mint {
         }
     }
 
-    /** Signs in the name of this authority. */
+    /**
+ * Creates an issuer that signs with this CA.
+ */
     public Mint(Papers authority) {
         this(
                 X500Name.getInstance(
@@ -75,21 +78,25 @@ public final class Mint {
         this.signer = signer;
     }
 
-    /** Of P-256, which every client knows. */
+    /**
+ * Generates a P-256 key pair, which every client supports.
+ */
     public static KeyPair newKeys() {
         try {
             var generator = KeyPairGenerator.getInstance("EC");
             generator.initialize(new ECGenParameterSpec("secp256r1"));
             return generator.generateKeyPair();
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has P-256", e);
+            throw new IllegalStateException("this JDK does not support P-256", e);
         }
     }
 
-    /** The first certificate takes Java a fifth of a second: has another thread spend it now. */
+    /**
+ * Issues a throwaway certificate in the background, because the first one takes about 200 ms.
+ */
     public static void getReady() {
         var order = new Order("nobody", "", List.of(), Instant.now());
-        Thread.ofPlatform().daemon().name("mint").start(() -> authority(order));
+        Thread.ofPlatform().daemon().name("cert-warmup").start(() -> authority(order));
     }
 
     public static Papers authority(Order order) {
@@ -141,11 +148,13 @@ public final class Mint {
                     List.of(new JcaX509CertificateConverter().getCertificate(draft.build(pen()))),
                     keys.getPrivate());
         } catch (IOException | GeneralSecurityException | OperatorCreationException e) {
-            throw new IllegalStateException("no certificate can be made for " + order, e);
+            throw new IllegalStateException("cannot issue a certificate for " + order, e);
         }
     }
 
-    /** A server is a client too: of its peers, and etcd's gateway of its own port. */
+    /**
+ * A server also needs clientAuth: it calls its peers, and etcd's gateway calls its own port.
+ */
     private static void addUses(X509v3CertificateBuilder draft, List<String> hosts)
             throws IOException {
         var uses = new ArrayList<>(List.of(KeyPurposeId.id_kp_clientAuth));
@@ -167,7 +176,9 @@ public final class Mint {
                 IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
 
-    /** The text of a list that revokes these. */
+    /**
+ * A PEM-encoded CRL that revokes these serial numbers.
+ */
     public String revocations(Collection<BigInteger> serials) {
         var now = Date.from(Instant.now());
         var list = new X509v2CRLBuilder(issuer, now);
@@ -175,7 +186,7 @@ public final class Mint {
         try {
             return Pem.block("X509 CRL", list.build(pen()).getEncoded());
         } catch (IOException | OperatorCreationException e) {
-            throw new IllegalStateException("no list of revocations can be made", e);
+            throw new IllegalStateException("cannot create the CRL", e);
         }
     }
 

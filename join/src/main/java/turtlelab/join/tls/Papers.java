@@ -9,13 +9,17 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 
-/** A certificate, those between it and its authority, and its key. */
+/**
+ * A private key with its certificate and any intermediate certificates.
+ */
 public record Papers(List<X509Certificate> chain, PrivateKey key) {
     public Papers {
         chain = List.copyOf(chain);
     }
 
-    /** Reads both files; throws {@link UnusableFile} also when they are no pair. */
+    /**
+ * Reads both files; throws {@link UnusableFile} if they are invalid or do not match.
+ */
     public static Papers read(Path certificate, Path key) {
         var papers = new Papers(Pem.certificates(certificate), Pem.privateKey(key));
         if (!papers.verifies(papers.testSignature(key))) {
@@ -34,7 +38,9 @@ public record Papers(List<X509Certificate> chain, PrivateKey key) {
         return new KeyPair(certificate().getPublicKey(), key);
     }
 
-    /** The key first: who finds a certificate finds its key. */
+    /**
+ * Writes the key first, so that a reader who finds the certificate also finds its key.
+ */
     public void write(Path certificateFile, Path keyFile) {
         try {
             var text = new StringBuilder();
@@ -44,7 +50,7 @@ public record Papers(List<X509Certificate> chain, PrivateKey key) {
             Pem.write(keyFile, Pem.block("PRIVATE KEY", key.getEncoded()));
             Pem.write(certificateFile, text.toString());
         } catch (CertificateException e) {
-            throw new IllegalStateException("a certificate is made of its bytes", e);
+            throw new IllegalStateException("cannot encode the certificate", e);
         }
     }
 
@@ -77,7 +83,7 @@ public record Papers(List<X509Certificate> chain, PrivateKey key) {
             signature.initVerify(certificate().getPublicKey());
             signature.update((byte) 0);
             return signature.verify(signed);
-        } catch (GeneralSecurityException _) { // they are not even of one kind
+        } catch (GeneralSecurityException _) { // the key types differ
             return false;
         }
     }

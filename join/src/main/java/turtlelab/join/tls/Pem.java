@@ -30,14 +30,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.join.text.WholeFile;
 
-/** Files of certificates, keys and revocations. Whatever is wrong is an {@link UnusableFile}. */
+/**
+ * A reader and writer of certificate, key and CRL files. Invalid input throws {@link UnusableFile}.
+ */
 public final class Pem {
     private static final int MOST_BYTES = 4 << 20;
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
     private Pem() {}
 
-    /** All of a file that is small enough to be one of these. */
+    /**
+ * Reads a whole file, up to the size limit.
+ */
     public static byte[] bytes(Path file) {
         try (var in = Files.newInputStream(file)) {
             var bytes = in.readNBytes(MOST_BYTES);
@@ -59,12 +63,16 @@ public final class Pem {
         return new String(bytes(file), StandardCharsets.ISO_8859_1);
     }
 
-    /** At least one. */
+    /**
+ * Reads a file's certificates; there must be at least one.
+ */
     public static List<X509Certificate> certificates(Path file) {
         return certificates(file, text(file));
     }
 
-    /** The same of a file that somebody has read. */
+    /**
+ * Parses the certificates of a file that was already read.
+ */
     public static List<X509Certificate> certificates(Path file, String text) {
         var all = new ArrayList<X509Certificate>();
         try {
@@ -86,7 +94,9 @@ public final class Pem {
         return List.copyOf(all);
     }
 
-    /** Of PKCS 8, PKCS 1 or SEC 1, whatever its label says. */
+    /**
+ * Reads a PKCS 8, PKCS 1 or SEC 1 key, regardless of its PEM label.
+ */
     public static PrivateKey privateKey(Path file) {
         var text = text(file);
         if (text.contains("BEGIN ENCRYPTED") || text.contains("4,ENCRYPTED")) {
@@ -110,7 +120,9 @@ public final class Pem {
         }
     }
 
-    /** By itself, or in a certificate. */
+    /**
+ * Reads a public key from a key file or a certificate.
+ */
     public static PublicKey publicKey(Path file) {
         try {
             var der = blocks(text(file), "PUBLIC KEY");
@@ -122,7 +134,9 @@ public final class Pem {
         }
     }
 
-    /** The one that belongs to the private key in a file, of RSA or EC. */
+    /**
+ * Derives the public key from an RSA or EC private key file.
+ */
     public static PublicKey publicHalf(Path file) {
         try {
             return decodedPublicKey(KeyForms.publicHalf(privateKey(file).getEncoded()));
@@ -151,7 +165,9 @@ public final class Pem {
         throw failure;
     }
 
-    /** The serial numbers in a list of revocations, PEM or DER; as in etcd nothing else counts. */
+    /**
+ * The serial numbers in a PEM or DER CRL. As in etcd, all other fields are ignored.
+ */
     public static Set<BigInteger> revoked(Path file) {
         try {
             var list =
@@ -189,7 +205,9 @@ public final class Pem {
         return "-----BEGIN " + label + "-----\n" + lines + "\n-----END " + label + "-----\n";
     }
 
-    /** Replaces a file at one moment. Only their owner can read it and its folder. */
+    /**
+ * Replaces a file atomically. Only the owner can read it and its directory.
+ */
     public static void write(Path file, String text) {
         try {
             var folder = Files.createDirectories(file.toAbsolutePath().resolveSibling(""));

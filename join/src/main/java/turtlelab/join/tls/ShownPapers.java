@@ -11,7 +11,7 @@ import javax.net.ssl.X509ExtendedKeyManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Shows one certificate, whichever authorities are asked for: so the other can say what is wrong.
+ * A key manager that always presents its certificate, ignoring the peer's list of accepted CAs, so that the peer can report why it rejects it.
  */
 final class ShownPapers extends X509ExtendedKeyManager {
     private static final String ALIAS = "own";

@@ -13,9 +13,13 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManager;
 import org.jspecify.annotations.Nullable;
 
-/** One end of secured connections: what it shows, and whom it trusts. Any thread. */
+/**
+ * The TLS configuration of one endpoint: its certificate and trusted CAs. Thread-safe.
+ */
 public final class Tls {
-    /** Shows nothing, and trusts whom the machine trusts. */
+    /**
+ * No certificate, and the system's trusted CAs.
+ */
     public static final Tls NONE =
             new Tls(Optional.empty(), new Trust(Optional.empty(), false, Trust.Objection.NONE));
 
@@ -29,7 +33,9 @@ public final class Tls {
         this.trust = trust;
     }
 
-    /** Whether a URL wants it. */
+    /**
+ * Whether the URL uses HTTPS.
+ */
     public static boolean isWantedBy(String url) {
         return url.regionMatches(true, 0, "https:", 0, "https:".length());
     }
@@ -50,14 +56,16 @@ public final class Tls {
             }
             return context;
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("every Java has TLS", e);
+            throw new IllegalStateException("this JDK does not support TLS", e);
         }
     }
 
-    /** A connection that is not made yet: plain for {@code http}, and never through a proxy. */
+    /**
+ * Creates an unconnected connection without a proxy; plain for {@code http}.
+ */
     public HttpURLConnection open(URI url) throws IOException {
         if (isWantedBy(url.toString())) {
-            // The same trust as Java's own default, which would read all authorities at once.
+            // Equivalent to Java's default, which would load all system CAs eagerly.
             HttpsURLConnection.setDefaultSSLSocketFactory(NONE.sockets());
         }
         var connection = (HttpURLConnection) url.toURL().openConnection(Proxy.NO_PROXY);
@@ -67,7 +75,9 @@ public final class Tls {
         return connection;
     }
 
-    /** Always the same, or the JDK would keep no connection for the next request. */
+    /**
+ * Always the same factory, or the JDK would not reuse connections.
+ */
     private synchronized SSLSocketFactory sockets() {
         if (sockets == null) {
             sockets = context().getSocketFactory();

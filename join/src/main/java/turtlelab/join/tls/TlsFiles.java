@@ -3,7 +3,9 @@ package turtlelab.join.tls;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The files of one end of TLS as flags name them: empty for none. */
+/**
+ * The paths of an endpoint's TLS files as given by flags; empty for none.
+ */
 public record TlsFiles(String certificate, String key, String authorities) {
     public static final TlsFiles NONE = new TlsFiles("", "", "");
 
@@ -23,7 +25,9 @@ public record TlsFiles(String certificate, String key, String authorities) {
                 : Optional.empty();
     }
 
-    /** Reads the authorities; throws {@link UnusableFile}. */
+    /**
+ * Reads the CA file; throws {@link UnusableFile}.
+ */
     public Trust trust(boolean believesServers, Trust.Objection objection) {
         return new Trust(
                 Optional.of(authorities).filter(it -> !it.isEmpty()).map(Path::of),
@@ -31,7 +35,9 @@ public record TlsFiles(String certificate, String key, String authorities) {
                 objection);
     }
 
-    /** Reads all, for a client who checks whom he calls; throws {@link UnusableFile}. */
+    /**
+ * Reads all files, for a client that verifies servers; throws {@link UnusableFile}.
+ */
     public Tls read() {
         return equals(NONE) ? Tls.NONE : new Tls(papers(), trust(false, Trust.Objection.NONE));
     }

@@ -10,7 +10,9 @@ import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 import turtlelab.join.text.Printable;
 
-/** A failed handshake in one sentence: in Go's words where it has some, and with the cure. */
+/**
+ * One-line descriptions of handshake failures, with Go's wording where it exists, and the fix.
+ */
 public final class TlsTrouble {
     static final String EMPTY_SUBJECT =
             "x509: Java cannot read a certificate with an empty subject; give it one, such as"
@@ -21,7 +23,9 @@ public final class TlsTrouble {
 
     private TlsTrouble() {}
 
-    /** Empty when the failure is not one of TLS. */
+    /**
+ * Describes a failure; empty if it is not a TLS error.
+ */
     public static Optional<String> in(@Nullable Throwable failure) {
         var causes =
                 Stream.iterate(failure, Objects::nonNull, Throwable::getCause)
@@ -32,7 +36,7 @@ public final class TlsTrouble {
         }
         return messageOf(Trust.Refused.class, causes)
                 .or(() -> messageOf(SSLException.class, causes).map(TlsTrouble::words))
-                .map(Printable::line); // certificates are others' text
+                .map(Printable::line); // certificate content is untrusted
     }
 
     static boolean isEmptySubject(Throwable failure) {
@@ -55,8 +59,7 @@ public final class TlsTrouble {
             return "remote error: tls: "
                     + name
                     + (name.contains("certificate") || name.equals("unknown ca")
-                            ? "; the other side wants a valid certificate of its authority, and"
-                                    + " tells why"
+                            ? "; the other side requires a valid certificate from its CA, and logs the reason"
                             : "");
         }
         if (javas.contains("Empty client certificate")) {

@@ -35,14 +35,18 @@ public final class Trust extends X509ExtendedTrustManager {
     private final Objection objection;
     private @Nullable X509TrustManager system;
 
-    /** What else may speak against a chain of certificates. */
+    /**
+ * An additional check of a certificate chain, which returns a reason to reject it.
+ */
     public interface Objection {
         Objection NONE = _ -> Optional.empty();
 
         Optional<String> to(List<X509Certificate> chain);
     }
 
-    /** A certificate that does not count. */
+    /**
+ * Thrown when a certificate is rejected.
+ */
     public static final class Refused extends CertificateException {
         private static final long serialVersionUID = 1;
 
@@ -52,11 +56,10 @@ public final class Trust extends X509ExtendedTrustManager {
     }
 
     /**
-     * Reads the authorities, once.
-     *
-     * @param file without one the machine's own count
-     * @param believesServers whoever is called is taken for who he says
-     */
+ * Reads the CA file once.
+ * @param file the system's CAs are used if it is empty
+ * @param believesServers whether to skip the verification of server certificates
+ */
     public Trust(Optional<Path> file, boolean believesServers, Objection objection) {
         this.file = file;
         this.authorities = file.map(Pem::certificates).orElse(List.of());
@@ -137,7 +140,9 @@ public final class Trust extends X509ExtendedTrustManager {
         }
     }
 
-    /** None is named, so that a client shows what he has and can be told what is wrong with it. */
+    /**
+ * Names no issuers, so that a client always presents its certificate and gets a specific error.
+ */
     @Override
     public X509Certificate[] getAcceptedIssuers() {
         return new X509Certificate[0];

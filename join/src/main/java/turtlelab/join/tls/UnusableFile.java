@@ -1,6 +1,8 @@
 package turtlelab.join.tls;
 
-/** A file of TLS that cannot be used. The message names it, and the cure. */
+/**
+ * Thrown when a TLS file cannot be used. The message names the file and the fix.
+ */
 public final class UnusableFile extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -1,4 +1,6 @@
-/** Certificates and keys: their files, their making, and TLS with them. */
+/**
+ * Reading, issuing and verifying certificates and keys, and TLS configuration.
+ */
 @NullMarked
 package turtlelab.join.tls;
 

@@ -5,19 +5,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Where flags stand in etcd's configuration file: each under its own name, but those of TLS in
- * sections. A place is written with a dot: {@code peer-transport-security.cert-file}.
+ * The mapping of flags to keys of etcd's configuration file. A key has its flag's name, except that TLS flags are in sections, written as a dotted path: {@code peer-transport-security.cert-file}.
  */
 public final class ConfigKeys {
     private static final String CLIENT = "client-transport-security.";
     private static final String PEER = "peer-transport-security.";
 
-    /** etcd 3.4 has no keys of their own for some flags, but takes the names of its fields. */
+    /**
+ * etcd 3.4 has no dedicated keys for some flags, but accepts its struct field names.
+ */
     private static final String CLIENT_FIELD = "ClientTLSInfo.";
 
     private static final String PEER_FIELD = "PeerTLSInfo.";
 
-    /** Of two places for a flag, the first is the one that etcd 3.4 reads. */
+    /**
+ * If a flag has two paths, etcd 3.4 reads the first.
+ */
     private static final List<Key> IN_SECTIONS =
             List.of(
                     new Key("cert-file", CLIENT + "cert-file"),
@@ -48,7 +51,9 @@ public final class ConfigKeys {
 
     private ConfigKeys() {}
 
-    /** Where etcd 3.4 reads this flag. */
+    /**
+ * The path at which etcd 3.4 reads this flag.
+ */
     public static String placeOf(String flag) {
         return IN_SECTIONS.stream()
                 .filter(it -> it.flag.equals(flag))
@@ -57,7 +62,9 @@ public final class ConfigKeys {
                 .orElse(flag);
     }
 
-    /** The flag at this place in a section; as in etcd, capitals do not count. */
+    /**
+ * The flag at this path in a section; case-insensitive, as in etcd.
+ */
     public static Optional<String> flagAt(String place) {
         return IN_SECTIONS.stream()
                 .filter(it -> it.place.equalsIgnoreCase(place))
@@ -65,12 +72,16 @@ public final class ConfigKeys {
                 .findFirst();
     }
 
-    /** All places in sections. */
+    /**
+ * All paths inside sections.
+ */
     public static List<String> places() {
         return IN_SECTIONS.stream().map(Key::place).toList();
     }
 
-    /** Whether etcd wants a list of YAML for this flag; other lists are a text with commas. */
+    /**
+ * Whether etcd expects a YAML list for this flag; other lists are comma-separated strings.
+ */
     public static boolean isList(String flag) {
         return LISTS.contains(flag);
     }

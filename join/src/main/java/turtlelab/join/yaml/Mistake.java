@@ -1,6 +1,8 @@
 package turtlelab.join.yaml;
 
-/** What is wrong at a line, counted from 1; the file's name is put before it. */
+/**
+ * An error at a 1-based line of a YAML file; the caller prepends the file name.
+ */
 public final class Mistake extends RuntimeException {
 
     private static final long serialVersionUID = 1;

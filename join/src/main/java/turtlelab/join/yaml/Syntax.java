@@ -8,7 +8,9 @@ import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
 
-/** What the parser of YAML stumbles over, in words for who wrote the file. */
+/**
+ * A translator of YAML parser errors into messages for the file's author.
+ */
 final class Syntax {
 
     private static final Pattern TAB = Pattern.compile(" *\t.*");
@@ -18,13 +20,15 @@ final class Syntax {
 
     private Syntax() {}
 
-    /** The mistake behind the parser's complaint about these lines. */
+    /**
+ * The likely cause of a parser error in these lines.
+ */
     static Mistake explain(YAMLException e, List<String> lines) {
         return e instanceof MarkedYAMLException marked
                 ? explain(marked, lines)
                 : new Mistake(
                         1 + first(HIDDEN, 0, lines.size(), lines),
-                        "an invisible character stands here: type the line again");
+                        "an invisible character is in this line: type the line again");
     }
 
     private static Mistake explain(MarkedYAMLException e, List<String> lines) {
@@ -40,11 +44,11 @@ final class Syntax {
         }
         int tab = first(TAB, line - 1, line + 1, lines);
         if (tab >= 0) {
-            return new Mistake(tab + 1, "a tab stands before the text: YAML wants blanks there");
+            return new Mistake(tab + 1, "this line is indented with a tab: YAML requires spaces");
         }
         int narrow = first(NARROW, line - 1, line + 1, lines);
         return narrow >= 0
-                ? new Mistake(narrow + 1, "a blank is missing behind the colon")
+                ? new Mistake(narrow + 1, "a space is missing after the colon")
                 : new Mistake(line + 1, misplaced(lines.get(line)));
     }
 
@@ -60,11 +64,13 @@ final class Syntax {
 
     private static String misplaced(String text) {
         var line = text.strip();
-        return "'%s' does not fit what stands above: look at blanks, colons and dashes"
+        return "'%s' does not fit the lines above: check indentation, colons and dashes"
                 .formatted(line.length() > LONGEST ? line.substring(0, LONGEST) + "…" : line);
     }
 
-    /** The first of these lines, counted from 0, that looks so; -1 when none does. */
+    /**
+ * The 0-based index of the first matching line, or -1.
+ */
     private static int first(Pattern look, int from, int to, List<String> lines) {
         return IntStream.range(Math.max(0, from), Math.min(to, lines.size()))
                 .filter(i -> look.matcher(lines.get(i)).matches())

@@ -20,7 +20,9 @@ import org.yaml.snakeyaml.reader.StreamReader;
 import turtlelab.join.base.CurlyQuotes;
 import turtlelab.join.base.SavedText;
 
-/** Makes a tree of the first document of a text. */
+/**
+ * A parser that builds a tree from the first document of a YAML text.
+ */
 public final class TreeReader {
 
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;
@@ -34,10 +36,14 @@ public final class TreeReader {
     private final Map<String, JsonNode> anchored = new HashMap<>();
     private final Aliases aliases;
 
-    /** Whether {@code *NAME} may stand for what {@code &NAME} marks. */
+    /**
+ * Whether an alias {@code *NAME} may refer to an anchor {@code &NAME}.
+ */
     public enum Aliases {
         REFUSED,
-        /** Parts are shared then: to walk all of such a tree may take for ever. */
+        /**
+ * Subtrees are shared, so a full traversal may take practically forever.
+ */
         FOLLOWED
     }
 
@@ -48,12 +54,11 @@ public final class TreeReader {
     }
 
     /**
-     * Reads the text; one without any keys is an empty tree.
-     *
-     * @throws Mistake when it is no YAML, or no keys with values
-     */
+ * Parses the text; a text without keys gives an empty tree.
+ * @throws Mistake if it is not valid YAML, or not a mapping
+ */
     public static YamlTree read(SavedText saved, Aliases aliases) {
-        var text = saved.text().replace('\u00A0', ' '); // web pages have such blanks
+        var text = saved.text().replace('\u00A0', ' '); // pasted from web pages
         try {
             return new TreeReader(saved, text, aliases).read();
         } catch (YAMLException e) {
@@ -62,27 +67,29 @@ public final class TreeReader {
     }
 
     private YamlTree read() {
-        events.getEvent(); // the stream begins
+        events.getEvent(); // stream start
         if (events.checkEvent(Event.ID.StreamEnd)) {
             return new YamlTree(NODES.objectNode(), lines);
         }
-        events.getEvent(); // the document begins
+        events.getEvent(); // document start
         int line = next();
         var value = value("", 0);
-        events.getEvent(); // the document ends
+        events.getEvent(); // document end
         if (!events.checkEvent(Event.ID.StreamEnd)) {
-            throw new Mistake(next(), "a second part begins here (---), and only one is read");
+            throw new Mistake(next(), "a second document begins here (---), and only one is read");
         }
         return switch (value) {
             case ObjectNode root -> new YamlTree(root, lines);
             case JsonNode root when root.isNull() -> new YamlTree(NODES.objectNode(), lines);
             default ->
                     throw new Mistake(
-                            line, "not of the form KEY: VALUE, with a blank behind the colon");
+                            line, "not of the form KEY: VALUE, with a space after the colon");
         };
     }
 
-    /** The line of what comes next. */
+    /**
+ * The line of the next event.
+ */
     private int next() {
         return events.peekEvent().getStartMark().getLine() + 1;
     }
@@ -90,7 +97,7 @@ public final class TreeReader {
     private JsonNode value(String place, int depth) {
         int line = next();
         if (depth > DEEPEST) {
-            throw new Mistake(line, "too many lists and keys in each other");
+            throw new Mistake(line, "lists and mappings are nested too deeply");
         }
         var event = (NodeEvent) events.getEvent();
         var value =
@@ -109,7 +116,7 @@ public final class TreeReader {
     private JsonNode alias(String anchor, int line) {
         var value = anchored.get(anchor);
         if (value == null) {
-            throw new Mistake(line, "*NAME means nothing here: write the value itself");
+            throw new Mistake(line, "cannot resolve an alias (*NAME) here: write the value itself");
         }
         return value;
     }
@@ -119,7 +126,7 @@ public final class TreeReader {
         while (!events.checkEvent(Event.ID.MappingEnd)) {
             int line = next();
             if (!(events.getEvent() instanceof ScalarEvent key)) {
-                throw new Mistake(line, "a key is a single word");
+                throw new Mistake(line, "a key must be a single word");
             }
             var name = text(key, line);
             var here = place.isEmpty() ? name : place + "." + name;
@@ -131,7 +138,7 @@ public final class TreeReader {
                 mapping.set(name, value);
             }
         }
-        events.getEvent(); // its end
+        events.getEvent(); // sequence end
         return mapping;
     }
 
@@ -142,7 +149,7 @@ public final class TreeReader {
             lines.put(here, next());
             list.add(value(here, depth + 1));
         }
-        events.getEvent(); // its end
+        events.getEvent(); // sequence end
         return list;
     }
 
@@ -156,7 +163,7 @@ public final class TreeReader {
         if (!saved.isSure(text)) {
             throw new Mistake(
                     line,
-                    "the letters of '%s' are in an unknown encoding: save the file as UTF-8"
+                    "the characters of '%s' are in an unknown encoding: save the file as UTF-8"
                             .formatted(text));
         }
         return text;

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.Map;
 
 /**
- * What a file says, each value as the text that was typed.
- *
- * @param lines of every key and every item of a list, by its place: {@code nodes[1].local}
+ * A parsed YAML file, with every scalar kept as text.
+ * @param lines the line of every key and list item, by path: {@code nodes[1].local}
  */
 public record YamlTree(ObjectNode root, Map<String, Integer> lines) {
 
-    /** The line of this place, else of what it stands in; 0 when nobody wrote any of it. */
+    /**
+ * The line of this path or else of its nearest ancestor; 0 if the file has neither.
+ */
     public int lineOf(String place) {
         var here = place;
         while (!here.isEmpty() && !lines.containsKey(here)) {

@@ -1,4 +1,6 @@
-/** YAML as people save it, and etcd's keys in it; who reads some brings SnakeYAML along. */
+/**
+ * Parsing of user-edited YAML, and etcd's configuration keys. Callers must provide SnakeYAML.
+ */
 @NullMarked
 package turtlelab.join.yaml;
 

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Who comes next and who goes first; whatever order they are looked at in. */
+/**
+ * Tests of the order of adding and removing hosts, independent of the input order.
+ */
 class ChooserTest {
     private static final Volunteer A = new Volunteer("a", List.of("u1"), "east", 9);
     private static final Volunteer B = new Volunteer("b", List.of("u2"), "east", 3);

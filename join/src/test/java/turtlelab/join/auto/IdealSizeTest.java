@@ -8,7 +8,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** G11, G18, G19: who says how many, and what is no number of members. */
+/**
+ * G11, G18, G19: which key sets the size, and which values are invalid.
+ */
 class IdealSizeTest {
     private static Stored key(String key, String value, long revision) {
         return new Stored(key, value, revision, revision);
@@ -28,17 +30,19 @@ class IdealSizeTest {
         assertThat(IdealSize.among(List.of(old, later)).key()).isEqualTo(AutoKeys.SIZE_2018);
     }
 
-    /** The original cut 65539 off to 3, and 65536 to 0, which shut the cluster down. */
+    /**
+ * mgmt truncated 65539 to 3, and 65536 to 0, which shut the cluster down.
+ */
     @ParameterizedTest
     @CsvSource({
-        "many,is no number of members",
-        "3.5,is no number of members",
-        "'',is no number of members",
+        "many,is not a number of members",
+        "3.5,is not a number of members",
+        "'',is not a number of members",
         "0,0 members would end the cluster",
         "-3,-3 members are not possible",
         "65536,65536 members are not possible",
         "65539,65539 members are not possible",
-        "99999999999999999999,is no number of members"
+        "99999999999999999999,is not a number of members"
     })
     void nonsenseIsComplainedAboutAndChangesNothing(String nonsense, String complaint) {
         var held = key(AutoKeys.SIZE, "3", 7);

@@ -8,7 +8,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.join.auto.Lookout.Sight;
 import turtlelab.join.cluster.Health.State;
 
-/** What a leader remembers: how long somebody has been silent, how long nothing has changed. */
+/**
+ * Tests of how a leader tracks unresponsive members and the cluster's stable time.
+ */
 class LookoutTest {
     private final Lookout lookout = new Lookout(Pace.DEFAULT, 0);
     private Board board = Board.of(List.of());
@@ -50,7 +52,9 @@ class LookoutTest {
         assertThat(at(12).calm()).isEqualTo(Duration.ofSeconds(2));
     }
 
-    /** A wish that is a moment old may meet a failure that is as old and not yet noticed. */
+    /**
+ * A new target size may coincide with a failure that is not yet detected.
+ */
     @Test
     void calmBeginsAgainWithEveryWish() {
         assertThat(at(5).calm()).isEqualTo(Duration.ZERO);

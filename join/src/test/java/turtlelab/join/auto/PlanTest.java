@@ -10,7 +10,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.auto.Call.Note;
 import turtlelab.join.cluster.Health.State;
 
-/** In which order a decision is carried out, and what the journal says of it. */
+/**
+ * Tests of the order of a decision's actions, and of its log entry.
+ */
 class PlanTest {
     private static List<Call> plan(Scene scene) {
         return Plan.of(scene.now(), scene.decide(), 7);
@@ -39,8 +41,7 @@ class PlanTest {
                                 "1 of 3 members; h2 is next",
                                 1,
                                 3,
-                                "1 voter needs 1 for a quorum; 1 is healthy. A learner has no vote:"
-                                        + " that stays."));
+                                "1 voter needs 1 for a quorum; 1 is healthy. A learner does not vote, so the quorum is unchanged."));
     }
 
     @Test
@@ -62,7 +63,9 @@ class PlanTest {
         assertThat(calls).hasSize(2);
     }
 
-    /** Else a leader that stood still would put an old wish over a newer one. */
+    /**
+ * Otherwise a stalled leader could overwrite a newer size with an older one.
+ */
     @Test
     void aSizeIsTakenOnlyWhileNobodyHasAskedForAnother() {
         var scene = new Scene().size(3).key(AutoKeys.SIZE_2016, "5").members("h1").offers("h1");

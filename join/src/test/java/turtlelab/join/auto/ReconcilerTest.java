@@ -7,7 +7,9 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import turtlelab.join.cluster.Health.State;
 
-/** What the loop decides, case by case. */
+/**
+ * Tests of the reconciler's decisions, case by case.
+ */
 class ReconcilerTest {
     @Nested
     class Growing {
@@ -16,10 +18,12 @@ class ReconcilerTest {
             var scene = new Scene().size(3).members("h1").offers("h1", "h2", "h3");
             assertThat(scene.step()).isEqualTo("nominate h2");
             assertThat(scene.decide().why()).isEqualTo("1 of 3 members; h2 is next");
-            assertThat(scene.decide().sums()).contains("A learner has no vote: that stays.");
+            assertThat(scene.decide().sums()).contains("A learner does not vote, so the quorum is unchanged.");
         }
 
-        /** Raising by two adds two: the loop looks at levels, so nothing has to re-arm it. */
+        /**
+ * Raising the size by two adds two: the reconciler is level-triggered.
+ */
         @Test
         void itGoesOnUntilTheNumberIsRight() {
             var scene = new Scene().size(5).members("h1", "h2", "h3");
@@ -143,7 +147,9 @@ class ReconcilerTest {
             assertThat(scene.step()).isEqualTo("let go h3");
         }
 
-        /** Who has just come to lead does not know yet who is down. */
+        /**
+ * A new leader does not yet know which members are down.
+ */
         @Test
         void aNewLeaderListensFirst() {
             var scene = new Scene().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
@@ -248,7 +254,9 @@ class ReconcilerTest {
         assertThat(decision.why()).isEqualTo("paused: workshop break");
     }
 
-    /** The founder is about to say it; until then the default would be a guess. */
+    /**
+ * The first member is about to write the size; until then the default would be a guess.
+ */
     @Test
     void withoutASizeNothingIsDone() {
         assertThat(new Scene().members("h1").offers("h1", "h2").decide().why())
@@ -273,7 +281,9 @@ class ReconcilerTest {
         assertThat(scene.step()).isEqualTo("forget h2");
     }
 
-    /** The leader died between the keys and the member: the next one carries it through. */
+    /**
+ * The leader died between writing the keys and adding the member; the next one completes it.
+ */
     @Test
     void aNominationThatIsStillStartingIsCarriedThrough() {
         var scene = new Scene().size(3).members("h1").offers("h1", "h2").nominated("h2");

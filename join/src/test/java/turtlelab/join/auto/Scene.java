@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.join.cluster.Health.State;
 
-/** A situation put together by hand: hosts h1, h2, ... at peer URLs of their own. */
+/**
+ * A builder of reconciler inputs, with hosts h1, h2, ... at distinct peer URLs.
+ */
 final class Scene {
     private final List<Stored> keys = new ArrayList<>();
     private final List<Seat> seats = new ArrayList<>();
@@ -41,7 +43,9 @@ final class Scene {
         return this;
     }
 
-    /** Members that were nominated, the first of them the leader, all well. */
+    /**
+ * Adds healthy nominated members; the first is the leader.
+ */
     Scene members(String... hosts) {
         for (var host : hosts) {
             nominated(host);

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A clock that only pauses move, and that remembers them. */
+/**
+ * A fake clock that advances only by pauses, and records them.
+ */
 public final class HandClock implements Clock {
     public final List<Duration> pauses = new ArrayList<>();
     private long nanos;

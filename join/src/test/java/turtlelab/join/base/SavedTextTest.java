@@ -72,7 +72,7 @@ class SavedTextTest {
     void whatIsNoTextIsRefusedWithItsCause() throws IOException {
         var picture = Files.write(folder.resolve("picture"), new byte[] {1, 0, 0, 5, 6, 7});
         assertThatThrownBy(() -> SavedText.read(picture))
-                .hasMessage("cannot read %s: it is no text; save it as UTF-8 text", picture);
+                .hasMessage("cannot read %s: it is not a text file; save it as UTF-8 text", picture);
         assertThatThrownBy(() -> SavedText.read(folder))
                 .hasMessage("cannot read %s: it is a folder", folder);
         assertThatThrownBy(() -> SavedText.read(folder.resolve("a")))

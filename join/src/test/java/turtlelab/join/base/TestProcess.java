@@ -1,6 +1,8 @@
 package turtlelab.join.base;
 
-/** Tests run in several processes at once, which must not want the same addresses. */
+/**
+ * The identity of this test JVM, used to give parallel forks distinct addresses.
+ */
 public final class TestProcess {
 
     private TestProcess() {}

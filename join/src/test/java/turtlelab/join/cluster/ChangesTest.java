@@ -17,7 +17,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A change of members reaches the cluster once, whatever becomes of its answer. */
+/**
+ * Tests that a membership change is sent only once, even if its response is lost.
+ */
 class ChangesTest {
     private final AtomicInteger calls = new AtomicInteger();
     private HttpServer member;

@@ -14,7 +14,9 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Whom a cluster is asked through. */
+/**
+ * Tests of failover between client URLs.
+ */
 class ClusterTest {
     private static final String LEARNER =
             "{\"error\":\"etcdserver: rpc not supported for learner\",\"code\":14}";
@@ -54,7 +56,9 @@ class ClusterTest {
         return new Cluster(List.of(urls), Duration.ofSeconds(5));
     }
 
-    /** Answers everything alike. */
+    /**
+ * Starts a server with one fixed response.
+ */
     private String server(int status, String body) throws IOException {
         var loopback = new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
         var server = HttpServer.create(loopback, 0);

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.join.base.HandClock;
 
-/** A dry run changes nothing, and says what a join in earnest then does and prints. */
+/**
+ * Tests that a dry run changes nothing and predicts what a real join does and prints.
+ */
 class DryRunTest {
     private static final int NET = 8;
 
@@ -50,7 +52,9 @@ class DryRunTest {
         return new Joiner(source, request, clock, journal).run();
     }
 
-    /** Without the identity, which nobody knows before the entry is made. */
+    /**
+ * Omits the member ID, which is unknown until the entry is added.
+ */
     private static Object printed(JoinResult result) {
         return result instanceof JoinResult.Join(var _, var urls, var members, var learner)
                 ? List.of(urls, members, learner)

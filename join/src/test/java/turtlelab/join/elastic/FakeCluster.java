@@ -25,8 +25,7 @@ import turtlelab.join.base.Json;
 import turtlelab.join.cluster.Member;
 
 /**
- * The HTTP face of a cluster whose members live on loopback addresses and can be killed; as far as
- * joining asks for it. Remembers every change that was made.
+ * A fake of the HTTP endpoints that joining uses. Its members listen on loopback addresses and can be killed. It records every change.
  */
 final class FakeCluster implements AutoCloseable {
     long cluster = 0xabc;
@@ -36,13 +35,17 @@ final class FakeCluster implements AutoCloseable {
     final List<Long> seenByOthers = new ArrayList<>();
     BooleanSupplier leaderless = () -> false;
 
-    /** Whether its members listen and give no answer at this moment. */
+    /**
+ * Whether members currently accept connections without responding.
+ */
     BooleanSupplier late = () -> false;
 
     /** Whether they have not yet published where they serve clients. */
     BooleanSupplier starting = () -> false;
 
-    /** The next calls of a path that are left without an answer, in their order. */
+    /**
+ * Per path, the upcoming calls that get no response, in order.
+ */
     private final Map<String, Deque<Loss>> losses = new HashMap<>();
 
     boolean lockIsAlive;
@@ -53,7 +56,9 @@ final class FakeCluster implements AutoCloseable {
     private String lock = "";
     private long lockRevision;
 
-    /** What gets lost of a call. */
+    /**
+ * The part of a call that is lost.
+ */
     enum Loss {
         REQUEST,
         ANSWER
@@ -103,7 +108,9 @@ final class FakeCluster implements AutoCloseable {
         faces.remove(named("n" + number).id()).forEach(face -> face.stop(0));
     }
 
-    /** All its URLs are for TLS from now on. */
+    /**
+ * Switches all of the member's URLs to HTTPS.
+ */
     void wantsCertificates(int number) {
         var old = named("n" + number);
         kill(number);
@@ -114,7 +121,9 @@ final class FakeCluster implements AutoCloseable {
                 new Member(old.id(), old.name(), List.of(peer), List.of(client), old.learner()));
     }
 
-    /** Ends one side of a member only: 0 its peer port, 1 its client port. */
+    /**
+ * Closes one port of a member: 0 the peer port, 1 the client port.
+ */
     void close(int number, int side) {
         faces.get(named("n" + number).id()).get(side).stop(0);
     }
@@ -258,7 +267,9 @@ final class FakeCluster implements AutoCloseable {
         return holds;
     }
 
-    /** Somebody took the lock and died. */
+    /**
+ * Simulates a node that acquired the lock and died.
+ */
     void lockByHand(String name) {
         lock = java.util.Base64.getEncoder().encodeToString(name.getBytes(UTF_8));
         lockRevision = 1;

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.OptionalInt;
 import turtlelab.join.registry.RegistryRefused;
 
-/** A list of members by hand, and what was noted in it. */
+/**
+ * An in-memory member source that records writes.
+ */
 final class FakeSource implements Source {
     final List<Listed> listed = new ArrayList<>();
     final List<String> notes = new ArrayList<>();

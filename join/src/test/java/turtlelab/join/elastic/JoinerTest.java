@@ -14,7 +14,7 @@ import turtlelab.join.base.HandClock;
 import turtlelab.join.elastic.JoinResult.Kind;
 
 /**
- * Every case of joining in which elastic-etcd went wrong, one test each: what ours does instead.
+ * One test for each case that elastic-etcd handled incorrectly.
  */
 class JoinerTest {
     private static final int NET = 7;
@@ -67,7 +67,9 @@ class JoinerTest {
         return ((JoinResult.Refused) result).reason();
     }
 
-    /** Listed entries, size of the URL, whether one is active; and what that means. */
+    /**
+ * Columns: listed entries, discovery size, whether a member is active, expected phase.
+ */
     @ParameterizedTest
     @CsvSource({
         "3,3,true,EXISTING", "3,3,false,EXISTING", "5,5,true,EXISTING", "4,3,true,EXISTING",
@@ -77,7 +79,9 @@ class JoinerTest {
         assertThat(Phase.of(listed, size, active)).isEqualTo(is);
     }
 
-    /** Three listed and a limit of 4, 5, 6 or none; five and 6 to 9 or none: they exist. */
+    /**
+ * The cluster exists with 3 listed and a limit of 4 to 6 or none, or 5 and 6 to 9 or none.
+ */
     @ParameterizedTest
     @CsvSource({"3,4", "3,5", "3,6", "3,9", "3,0", "5,6", "5,7", "5,8", "5,9", "5,0"})
     void aLimitForLaterDoesNotUndoTheCluster(int listed, int limit) throws InterruptedException {
@@ -108,7 +112,7 @@ class JoinerTest {
         fresh = false;
         stored = Optional.of(77L);
         assertThat(refused(join(2, Strategy.REPLACE), Kind.USAGE))
-                .contains("this node was removed from the cluster: 4d is no member any more");
+                .contains("this node was removed from the cluster: 4d is no longer a member");
     }
 
     @Test
@@ -119,8 +123,8 @@ class JoinerTest {
         assertThat(join(1, Strategy.REPLACE)).isEqualTo(new JoinResult.Resume());
         fresh = true;
         assertThat(refused(join(4, Strategy.REPLACE), Kind.DOWN))
-                .startsWith("Cluster is down. A new node cannot join now. Nobody")
-                .endsWith("answers behind the list: start the members there");
+                .startsWith("Cluster is down. A new node cannot join now. No member")
+                .endsWith("through the list reports a leader: start the members there");
     }
 
     @Test
@@ -161,7 +165,7 @@ class JoinerTest {
         cluster.kill(3);
         assertThat(refused(join(3, Strategy.ADD), Kind.USAGE))
                 .contains(
-                        "the member n3 is this node's former self: run `etcdctl member remove 3`");
+                        "the member n3 is this node's stale entry: run `etcdctl member remove 3`");
         assertThat(cluster.changes).isEmpty();
     }
 
@@ -247,7 +251,7 @@ class JoinerTest {
         founded(3);
         source.sizeFailure = "discovery: size key is bad (\"three\")";
         assertThat(refused(join(4, Strategy.ADD), Kind.DOWN))
-                .contains("size key is bad", "--cluster-size says it instead");
+                .contains("size key is bad", "pass --cluster-size instead");
         clusterSize = 5;
         joined(join(4, Strategy.ADD));
     }
@@ -269,7 +273,9 @@ class JoinerTest {
         assertThat(cluster.changes).isEmpty();
     }
 
-    /** The original had no certificates, so whoever wanted one was dead to it. */
+    /**
+ * elastic-etcd had no TLS support and treated such members as dead.
+ */
     @Test
     void aMemberThatWantsCertificatesIsNotDead() throws InterruptedException {
         founded(3);
@@ -285,10 +291,12 @@ class JoinerTest {
             source.with("https://127.3.7.%d:2380".formatted(i));
         }
         assertThat(refused(join(4, Strategy.ADD), Kind.DOWN))
-                .contains("https://127.3.7.1:2380: joining by itself works over http:// only");
+                .contains("https://127.3.7.1:2380: automatic joining works over http:// only");
     }
 
-    /** Certificates among the members alone are no hindrance. */
+    /**
+ * Peer TLS alone does not prevent a join.
+ */
     @Test
     void aClusterWithCertificatesAmongItsMembersIsFoundAtItsClientPort()
             throws InterruptedException {
@@ -332,8 +340,8 @@ class JoinerTest {
         clusterSize = 7;
         cluster.addByHand("http://10.9.9.9:2380");
         assertThat(refused(join(4, Strategy.REPLACE), Kind.USAGE))
-                .contains(cluster.peer(4) + " would be told to members elsewhere")
-                .contains("give --initial-advertise-peer-urls an address of the network");
+                .contains(cluster.peer(4) + " to members on other hosts")
+                .contains("set --initial-advertise-peer-urls to a routable address");
         assertThat(cluster.changes).isEmpty();
     }
 
@@ -342,7 +350,7 @@ class JoinerTest {
         founded(3);
         clusterSize = 5;
         assertThat(refused(join(4, "n2", Strategy.REPLACE), Kind.USAGE))
-                .contains("the member n2 lives at " + cluster.peer(2), "choose another name");
+                .contains("the member n2 is running at " + cluster.peer(2), "choose another name");
         assertThat(refused(join(2, "n9", Strategy.REPLACE), Kind.USAGE))
                 .contains("choose another address");
         assertThat(cluster.changes).isEmpty();
@@ -356,7 +364,7 @@ class JoinerTest {
         cluster.lockIsAlive = true;
         assertThat(refused(join(4, Strategy.ADD), Kind.RACE)).contains("try again");
         assertThat(cluster.changes).isEmpty();
-        assertThat(journal.lines()).anyMatch(it -> it.contains("another joiner, n8, is at work"));
+        assertThat(journal.lines()).anyMatch(it -> it.contains("another node, n8, is joining"));
         cluster.lockIsAlive = false;
         joined(join(4, Strategy.ADD));
         assertThat(journal.lines()).anyMatch(it -> it.contains("join of n8 was abandoned"));

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.join.base.HandClock;
 
-/** Members that are there, but cannot answer a newcomer yet: nobody may take them for dead. */
+/**
+ * Tests that members which cannot respond to a joining node yet are not treated as dead.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class LateMembersTest {
     private static final AtomicInteger NETS = new AtomicInteger(100);
@@ -47,7 +49,9 @@ class LateMembersTest {
         return new Joiner(source, request, clock, new Journal()).run();
     }
 
-    /** They listen and are silent at the first look. */
+    /**
+ * Makes the members time out on the first probe.
+ */
     private void late() {
         probe = Duration.ofSeconds(1);
         cluster.late = () -> clock.nanos() == 0;
@@ -58,7 +62,9 @@ class LateMembersTest {
         cluster.late = () -> true;
     }
 
-    /** With a place left at the discovery service, a second cluster would be founded there. */
+    /**
+ * With a free slot at the discovery service, a second cluster would be bootstrapped.
+ */
     @Test
     void aClusterThatAnswersLateIsNotFoundedAnew() throws InterruptedException {
         founded(3);
@@ -93,7 +99,9 @@ class LateMembersTest {
         assertThat(clock.pauses).isEmpty();
     }
 
-    /** An etcd listens while it waits at the discovery service, and answers nobody. */
+    /**
+ * While etcd waits for discovery, it listens but does not respond.
+ */
     @Test
     void theSecondFounderDoesNotWaitForTheFirst() throws InterruptedException {
         founded(1);
@@ -103,7 +111,9 @@ class LateMembersTest {
         assertThat(clock.pauses).isEmpty();
     }
 
-    /** Whoever meets there starts together, so one that answers was founded before. */
+    /**
+ * Members of a discovery token start together, so any response means that the cluster exists.
+ */
     @Test
     void aClusterThatElectsIsNotFoundedAnewAtTheDiscoveryService() throws InterruptedException {
         founded(3);
@@ -125,7 +135,9 @@ class LateMembersTest {
         assertThat(join(3)).isInstanceOf(JoinResult.Join.class);
     }
 
-    /** In DNS they are listed before they start: the first may wait for us to elect him. */
+    /**
+ * DNS lists members before they start: the first may be waiting for this node's vote.
+ */
     @Test
     void foundersInDnsDoNotWaitForALeader() throws InterruptedException {
         founded(1);

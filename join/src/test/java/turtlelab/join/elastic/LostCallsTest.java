@@ -14,7 +14,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.join.base.HandClock;
 import turtlelab.join.elastic.FakeCluster.Loss;
 
-/** Who replaces a dead leader meets members that still pass their calls on to it. */
+/**
+ * Tests of replacing a dead leader while members still forward calls to it.
+ */
 class LostCallsTest {
     private final FakeSource source = new FakeSource();
     private final HandClock clock = new HandClock();
@@ -68,7 +70,7 @@ class LostCallsTest {
         assertThat(join(wiped()))
                 .isInstanceOfSatisfying(
                         JoinResult.Refused.class,
-                        it -> assertThat(it.reason()).startsWith("Cluster decides nothing"));
+                        it -> assertThat(it.reason()).startsWith("Cluster cannot commit changes"));
         assertThat(Duration.ofNanos(clock.nanos())).hasSeconds(12);
     }
 

@@ -16,7 +16,9 @@ import turtlelab.join.srv.Dns;
 import turtlelab.join.srv.DnsFailure;
 import turtlelab.join.srv.SrvTarget;
 
-/** What is read from the places that list members, and what is left out with a warning. */
+/**
+ * Tests of what member sources parse, and what they skip with a warning.
+ */
 class SourcesTest {
     private final Journal journal = new Journal();
 
@@ -41,7 +43,9 @@ class SourcesTest {
         assertThat(journal.lines()).isEmpty();
     }
 
-    /** The original took a value without "=" for an index, and ended. */
+    /**
+ * elastic-etcd crashed on a value without "=".
+ */
     @Test
     void entriesThatCannotBeReadAreLeftOutWithAWarning() throws Exception {
         var source =
@@ -56,7 +60,7 @@ class SourcesTest {
         assertThat(journal.lines())
                 .hasSize(4)
                 .allMatch(it -> it.startsWith("warning: entry "))
-                .anyMatch(it -> it.contains("is no name=url: \"http://10.1.1.1:2380\""))
+                .anyMatch(it -> it.contains("is not name=url: \"http://10.1.1.1:2380\""))
                 .anyMatch(it -> it.contains("has several names"));
     }
 

@@ -2,7 +2,9 @@ package turtlelab.join.house;
 
 import java.util.List;
 
-/** Who may use whom in join. */
+/**
+ * The allowed dependencies between the packages of this module.
+ */
 class ArchitectureTest implements TopDown {
 
     private static final Layers LAYERS =

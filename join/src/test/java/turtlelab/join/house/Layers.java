@@ -11,14 +11,14 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The packages of a module, top-down: each line may use the lines below it; packages on one line do
- * not know each other.
- *
- * @param module its own package, with a dot at the end
+ * The package layers of a module, top-down. A layer may use those below it; packages in one layer must not use each other.
+ * @param module the root package, with a trailing dot
  */
 public record Layers(String module, JavaClasses classes, List<List<String>> topDown) {
 
-    /** Those of the module whose tests run. */
+    /**
+ * The layers of the module under test.
+ */
     @SafeVarargs
     @SuppressWarnings("varargs") // the array is only read
     public static Layers of(String module, List<String>... topDown) {
@@ -27,7 +27,9 @@ public record Layers(String module, JavaClasses classes, List<List<String>> topD
         return new Layers(module, classes, List.of(topDown));
     }
 
-    /** Nobody but these packages may use the libraries. */
+    /**
+ * A rule that only these packages may use the libraries.
+ */
     public ArchRule only(List<String> areas, String... libraries) {
         return noClasses()
                 .that()
@@ -41,7 +43,9 @@ public record Layers(String module, JavaClasses classes, List<List<String>> topD
         return new Layers(module, classes, topDown.reversed());
     }
 
-    /** Who uses what does not stand below. */
+    /**
+ * The dependencies on packages that are not in a lower layer.
+ */
     List<String> breaches() {
         var breaches = new ArrayList<String>();
         var above = new ArrayList<String>();
@@ -74,7 +78,9 @@ public record Layers(String module, JavaClasses classes, List<List<String>> topD
         return areas.stream().map(area -> module + area + "..").toArray(String[]::new);
     }
 
-    /** The packages that hold classes, each as its line names it. */
+    /**
+ * The packages that contain classes, named as in the layer list.
+ */
     Stream<String> areas() {
         return classes.stream().map(this::area).filter(area -> !area.isEmpty());
     }

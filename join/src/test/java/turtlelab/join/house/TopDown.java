@@ -6,10 +6,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What holds for the packages of every module. */
+/**
+ * The layering tests that every module inherits.
+ */
 public interface TopDown {
 
-    /** The list is the architecture, so it cannot have circles. */
+    /**
+ * The layer list defines the architecture, and cannot express cycles.
+ */
     Layers layers();
 
     @Test

@@ -1,4 +1,6 @@
-/** The rules of the house, as tests: those of this module, and what all modules' rules share. */
+/**
+ * Architecture tests of this module, and the support code that those of all modules share.
+ */
 @NullMarked
 package turtlelab.join.house;
 

@@ -89,8 +89,8 @@ class QuorumGuardTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "3|0|2|end 1 at a time, and bring it back before the next",
-                "5|0|3|end 2 at a time, and bring them back before the next",
+                "3|0|2|stop 1 at a time, and bring it back before the next",
+                "5|0|3|stop 2 at a time, and bring them back before the next",
                 "3|1|1|bring a dead member back first",
                 "1|0|1|add members first: with three, one may fail",
             })

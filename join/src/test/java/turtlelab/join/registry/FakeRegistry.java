@@ -8,7 +8,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
-/** A registry in memory; others register while somebody waits, and it may be out of reach. */
+/**
+ * An in-memory registry that can add entries during a wait, and can be unreachable.
+ */
 final class FakeRegistry implements Registry {
     final List<Entry> entries = new ArrayList<>();
     final Deque<Entry> coming = new ArrayDeque<>();

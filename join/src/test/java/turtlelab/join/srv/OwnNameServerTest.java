@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 class OwnNameServerTest {
     @TempDir Path folder;
 
-    /** Java decides once for each process what it remembers. Its names are those of a file. */
+    /**
+ * Uses a child JVM with a hosts file, since Java fixes its cache policy once per process.
+ */
     @Test
     void aNameThatAppearsOrMovesIsSeenAtOnce() throws Exception {
         var launcher = Path.of(System.getProperty("java.home"), "bin", "java").toString();
@@ -35,7 +37,9 @@ class OwnNameServerTest {
         }
     }
 
-    /** Asks for one name while its address changes. */
+    /**
+ * A program that resolves one name while its address changes.
+ */
     static final class Asking {
         private Asking() {}
 

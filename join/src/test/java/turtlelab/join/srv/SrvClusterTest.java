@@ -11,7 +11,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** How a list of first members comes out of SRV records. */
+/**
+ * Tests of building the initial cluster from SRV records.
+ */
 class SrvClusterTest {
     private final Map<String, List<SrvTarget>> zone = new HashMap<>();
     private final SrvCluster cluster = new SrvCluster(new Zone(zone));

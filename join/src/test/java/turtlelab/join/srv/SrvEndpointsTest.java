@@ -12,7 +12,9 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** The order of SRV targets, and what they become. */
+/**
+ * Tests of the order of SRV targets and their conversion to URLs.
+ */
 class SrvEndpointsTest {
     private static final int DRAWS = 10_000;
 

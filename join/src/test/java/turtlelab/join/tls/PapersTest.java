@@ -25,7 +25,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Files of certificates and keys, good and bad. */
+/**
+ * Tests with valid and invalid certificate and key files.
+ */
 class PapersTest {
     @TempDir Path folder;
     private TestAuthority authority;

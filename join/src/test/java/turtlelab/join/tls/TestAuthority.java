@@ -7,7 +7,9 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** An authority in a folder, whose certificates are files. */
+/**
+ * A test CA that writes its certificates to a directory.
+ */
 public final class TestAuthority {
     private final Path folder;
     private final Mint mint;
@@ -41,7 +43,9 @@ public final class TestAuthority {
         return new TlsFiles(certificate.toString(), key.toString(), file());
     }
 
-    /** These, and no others. */
+    /**
+ * Replaces the CRL with one that revokes exactly these certificates.
+ */
     public void revoke(TlsFiles... all) {
         Pem.write(
                 revocations(),

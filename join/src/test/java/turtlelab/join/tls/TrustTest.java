@@ -22,7 +22,9 @@ import org.junit.jupiter.params.Parameter;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Whom a client takes for the server that it has called. */
+/**
+ * Tests of which server certificates a client accepts.
+ */
 @ParameterizedClass
 @EnumSource(TrustTest.Caller.class)
 class TrustTest {
@@ -30,7 +32,9 @@ class TrustTest {
     private static final int NO_CONTENT = 204;
     private static final int PATIENCE_MILLIS = 30_000;
 
-    /** Java asks a trust in another way for each. */
+    /**
+ * Java calls a different trust manager method for each.
+ */
     enum Caller {
         SOCKET,
         ENGINE

@@ -1,9 +1,8 @@
 package turtlelab.judge.history;
 
 /**
- * What a revision did to a key, as a watch tells it.
- *
- * @param version 1 for a new key, one more for each put; 0 when it was deleted
+ * A change to a key at one revision, as reported by a watch.
+ * @param version 1 for a new key, incremented by each put; 0 for a delete
  */
 public record Change(long revision, String key, String value, long version, long lease) {
 

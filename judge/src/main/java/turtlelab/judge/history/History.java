@@ -6,10 +6,14 @@ import java.util.function.ObjIntConsumer;
 /** A recorded run. It is read several times, so that it need not fit into memory. */
 public interface History {
 
-    /** Hands on the lines that are wanted, in order, each with its number from 1. */
+    /**
+ * Passes the selected lines to the reader in order, with their 1-based numbers.
+ */
     void read(Wanted wanted, ObjIntConsumer<Line> reader) throws IOException;
 
-    /** Chooses lines before the work of reading them is done. */
+    /**
+ * A filter that selects lines before they are parsed.
+ */
     interface Wanted {
         boolean is(int number, boolean isOperation);
     }

@@ -9,7 +9,9 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.function.ObjIntConsumer;
 
-/** A history as {@link HistoryWriter} left it; line ends and a byte order mark do not matter. */
+/**
+ * A history file written by {@link HistoryWriter}. CRLF and a byte order mark are tolerated.
+ */
 public record HistoryFile(Path file) implements History {
 
     private static final int LONGEST_LINE = 16 << 20;
@@ -19,7 +21,9 @@ public record HistoryFile(Path file) implements History {
     private static final byte[] OPERATION = "{\"is\":\"op\"".getBytes(UTF_8);
     private static final byte[] END = "{\"is\":\"end\"".getBytes(UTF_8);
 
-    /** The file is not what was recorded; the message names the line. */
+    /**
+ * Thrown if the file differs from what was recorded; the message names the line.
+ */
     public static final class Damaged extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -61,11 +65,13 @@ public record HistoryFile(Path file) implements History {
                 throw new Damaged(
                         file,
                         number + 1,
-                        "the history is cut off here; only a whole one can be judged");
+                        "the history is truncated here; only a complete one can be checked");
             }
         }
 
-        /** Leaves the beginning of the next line in front, and returns its length. */
+        /**
+ * Moves the incomplete last line to the start of the buffer, and returns its length.
+ */
         private int takeLines(int length) throws IOException {
             int from = number == 0 && has(0, length, MARK) ? MARK.length : 0;
             for (int i = from; i < length; i++) {
@@ -81,7 +87,7 @@ public record HistoryFile(Path file) implements History {
         private void take(int from, int to) throws IOException {
             if (++number == 1 && !has(from, to, BEGIN)) {
                 throw new Damaged(
-                        file, 1, "this is no history that this version of `labctl check` records");
+                        file, 1, "not a history recorded by this version of `labctl check`");
             }
             if (from == to) {
                 return;
@@ -90,8 +96,7 @@ public record HistoryFile(Path file) implements History {
                 throw new Damaged(
                         file,
                         number,
-                        "this line was changed or cut, or one is missing before it; judge the file"
-                                + " as it was recorded");
+                        "this line was changed or truncated, or one is missing before it; check the file as it was recorded");
             }
             ended = has(from, to, END);
             if (wanted.is(number, has(from, to, OPERATION))) {

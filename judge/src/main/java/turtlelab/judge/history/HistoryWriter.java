@@ -9,15 +9,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
-/** Writes a history into a new file. For any number of threads. */
+/**
+ * A writer of a new history file. Thread-safe.
+ */
 public final class HistoryWriter implements Consumer<Line>, AutoCloseable {
 
     private final OutputStream out;
     private final Seal seal = new Seal();
 
-    /** Never writes over a file. */
+    /**
+ * Never overwrites a file.
+ */
     public HistoryWriter(Path file) throws IOException {
-        // Not by a channel, which an interrupted thread would close for all.
+        // Not a channel: interrupting one thread would close it for all.
         out =
                 new BufferedOutputStream(
                         new FileOutputStream(Files.createFile(file).toFile()), 1 << 16);

@@ -4,7 +4,9 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import java.util.List;
 
-/** One line of a history. Times are nanoseconds since its beginning, all by one clock. */
+/**
+ * One line of a history. Times are nanoseconds since the start, from a single clock.
+ */
 @JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "is")
 @JsonSubTypes({
     @JsonSubTypes.Type(name = "begin", value = Line.Begin.class),
@@ -19,14 +21,15 @@ import java.util.List;
 })
 public sealed interface Line {
 
-    /** When it began, or was heard of. */
+    /**
+ * When the event started or was observed.
+ */
     long at();
 
     /**
-     * The first line.
-     *
-     * @param recovery how soon after healing the cluster has to write again
-     */
+ * The first line.
+ * @param recovery how soon after healing the cluster must accept writes again
+ */
     record Begin(int format, String title, List<String> members, long recovery) implements Line {
         public static final int FORMAT = 1;
 
@@ -61,16 +64,24 @@ public sealed interface Line {
         }
     }
 
-    /** A new watch has gone on where the one before it ended. */
+    /**
+ * A new watch resumed where the previous one stopped.
+ */
     record Resumed(String member, long at, long revision) implements Line {}
 
-    /** A member says that it leads. */
+    /**
+ * A member reports that it is the leader.
+ */
     record Leader(String member, long at, long term) implements Line {}
 
-    /** A fault has begun. */
+    /**
+ * A fault was injected.
+ */
     record Struck(int fault, long at, String words) implements Line {}
 
-    /** A fault is over. */
+    /**
+ * A fault was healed.
+ */
     record Healed(int fault, long at) implements Line {
         @Override
         public String toString() {
@@ -78,7 +89,9 @@ public sealed interface Line {
         }
     }
 
-    /** A member's hash of all that lies between two revisions. */
+    /**
+ * A member's KV hash of the history between two revisions.
+ */
     record Hash(String member, long at, long compacted, long revision, long hash) implements Line {
         @Override
         public String toString() {
@@ -87,9 +100,8 @@ public sealed interface Line {
     }
 
     /**
-     * The last line.
-     *
-     * @param mishap why the faults were broken off; empty when they were not
-     */
+ * The last line.
+ * @param mishap why the fault script was aborted; empty if it was not
+ */
     record End(long at, String mishap) implements Line {}
 }

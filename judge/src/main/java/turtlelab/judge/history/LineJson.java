@@ -9,7 +9,9 @@ import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.util.List;
 
-/** Lines as JSON; what is empty, zero or false is left out. */
+/**
+ * The JSON mapping of history lines; empty, zero and false values are omitted.
+ */
 final class LineJson {
 
     private static final JsonMapper JSON = mapper();

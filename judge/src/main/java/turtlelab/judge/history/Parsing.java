@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Parses lines in batches on all processors, which is most of the work, and hands them on in order.
+ * A parser that decodes batches of lines on all CPUs, since parsing dominates the cost, and delivers them in order.
  */
 final class Parsing {
 
@@ -31,7 +31,9 @@ final class Parsing {
         this.reader = reader;
     }
 
-    /** Takes a line whose seal holds. */
+    /**
+ * Adds a line whose checksum has been verified.
+ */
     void add(int number, byte[] bytes, int from, int to) throws HistoryFile.Damaged {
         numbers.add(number);
         text.write(bytes, from, to - from - Seal.LENGTH);
@@ -63,13 +65,15 @@ final class Parsing {
         var lines = batch.lines().join().iterator();
         for (int number : batch.numbers()) {
             if (!lines.hasNext()) {
-                throw new HistoryFile.Damaged(file, number, "this is no line of a history");
+                throw new HistoryFile.Damaged(file, number, "not a valid history line");
             }
             reader.accept(lines.next(), number);
         }
     }
 
-    /** As far as they are lines. */
+    /**
+ * Parses up to the first invalid line.
+ */
     private static List<Line> parse(byte[] bytes) {
         var lines = new ArrayList<Line>();
         try (var each = LineJson.READER.<Line>readValues(bytes)) {

@@ -3,22 +3,27 @@ package turtlelab.judge.history;
 import java.util.List;
 
 /**
- * What came of a request.
- *
- * @param wrote whether its guards held, and there was something to change
- * @param seen what its reads found, in their order
- * @param ttl seconds for which its lease is to live; 0 when that is gone
- * @param why it has no answer
+ * The result of a request.
+ * @param wrote whether its guards held and it changed something
+ * @param seen the results of its reads, in order
+ * @param ttl the lease's TTL in seconds; 0 if the lease is gone
+ * @param why the error, if it did not succeed
  */
 public record Reply(
         Outcome outcome, long revision, boolean wrote, List<Pair> seen, long ttl, String why) {
 
-    /** What the client may believe. */
+    /**
+ * What the client knows about the effect of its request.
+ */
     public enum Outcome {
         OK,
-        /** It never happens. */
+        /**
+ * The request never takes effect.
+ */
         FAILED,
-        /** It may have happened, or happen yet. */
+        /**
+ * The request may have taken effect, or may do so later.
+ */
         UNKNOWN
     }
 
@@ -49,14 +54,14 @@ public record Reply(
     @Override
     public String toString() {
         return switch (outcome) {
-            case FAILED -> "refused (" + why + ")";
+            case FAILED -> "failed (" + why + ")";
             case UNKNOWN -> "unknown (" + why + ")";
             case OK ->
                     revision == 0
-                            ? "%d s to live".formatted(ttl)
+                            ? "TTL %d s".formatted(ttl)
                             : "%s at revision %d%s"
                                     .formatted(
-                                            wrote ? "written" : "answered",
+                                            wrote ? "written" : "returned",
                                             revision,
                                             seen.isEmpty() ? "" : " with " + seen);
         };

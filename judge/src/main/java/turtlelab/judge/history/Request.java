@@ -5,12 +5,10 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * What a client asks for. All that is about keys has one form: it reads, and then writes if its
- * guards hold.
- *
- * @param reads keys; one that ends in a slash stands for all that begin with it
- * @param lease that it is about, or that its keys get; 0 for none
- * @param ttl of a new lease, in seconds
+ * A request of a workload client. All key operations have one form: read, then write if the guards hold.
+ * @param reads keys; one that ends in a slash is a prefix
+ * @param lease the lease to act on, or to attach the keys to; 0 for none
+ * @param ttl the TTL of a new lease, in seconds
  */
 public record Request(
         Verb verb,
@@ -20,10 +18,14 @@ public record Request(
         long lease,
         long ttl) {
 
-    /** The cluster itself makes keys under this name, one for each who asks for the lock. */
+    /**
+ * The prefix under which the cluster creates one key per lock request.
+ */
     public static final String LOCK = "lock/";
 
-    /** Which call it is. */
+    /**
+ * The RPC to call.
+ */
     public enum Verb {
         GET,
         SERIALIZABLE,
@@ -36,10 +38,14 @@ public record Request(
         LOCK
     }
 
-    /** Holds when the key was last changed at this revision; at 0, when it is not there. */
+    /**
+ * A comparison of a key's mod revision; 0 means that the key does not exist.
+ */
     public record Guard(String key, long revision) {}
 
-    /** A value that nobody else writes; the empty one deletes. */
+    /**
+ * A write of a unique value; the empty value is a delete.
+ */
     public record Write(String key, String value) {
         public boolean deletes() {
             return value.isEmpty();
@@ -55,7 +61,9 @@ public record Request(
         return new Request(Verb.GET, List.of(), List.of(key), List.of(), 0, 0);
     }
 
-    /** A read that may be answered from the past. */
+    /**
+ * A read that may return stale data.
+ */
     public static Request serializable(String key) {
         return new Request(Verb.SERIALIZABLE, List.of(), List.of(key), List.of(), 0, 0);
     }
@@ -78,12 +86,16 @@ public record Request(
         return new Request(Verb.GRANT, List.of(), List.of(), List.of(), lease, ttl);
     }
 
-    /** A keepalive, a revocation, or asking for the lock. */
+    /**
+ * A keepalive, revoke or lock request.
+ */
     public static Request withLease(Verb verb, long lease) {
         return new Request(verb, List.of(), List.of(), List.of(), lease, 0);
     }
 
-    /** The key of who asks for the lock under this lease. */
+    /**
+ * The key of a lock request with this lease.
+ */
     public static String lockKey(long lease) {
         return LOCK + Long.toHexString(lease);
     }
@@ -94,7 +106,7 @@ public record Request(
         reads.forEach(
                 key -> parts.add((verb == Verb.SERIALIZABLE ? "serializable get " : "get ") + key));
         guards.forEach(
-                it -> parts.add("if %s is of revision %d".formatted(it.key(), it.revision())));
+                it -> parts.add("if %s has mod revision %d".formatted(it.key(), it.revision())));
         writes.forEach(it -> parts.add(it.toString()));
         return parts.isEmpty()
                 ? "%s (lease %x)".formatted(verb.name().toLowerCase(Locale.ROOT), lease)

@@ -7,8 +7,7 @@ import java.util.HexFormat;
 import java.util.zip.CRC32C;
 
 /**
- * The last field of each line: a checksum of the history so far. It finds the first line that was
- * changed, lost or moved; it stops no forger.
+ * A checksum of the history so far, stored as the last field of each line. It detects the first changed, lost or moved line, but not deliberate forgery.
  */
 final class Seal {
 
@@ -16,12 +15,16 @@ final class Seal {
 
     private final CRC32C sum = new CRC32C();
 
-    /** What takes the place of the last brace of the next line. */
+    /**
+ * The bytes that replace the closing brace of the next line.
+ */
     byte[] of(byte[] line) {
         return next(line, 0, line.length - 1);
     }
 
-    /** Whether the next line has the seal that it must have. */
+    /**
+ * Whether the next line has the expected checksum.
+ */
     boolean holds(byte[] text, int from, int to) {
         int seal = to - LENGTH;
         return seal > from && Arrays.equals(next(text, from, seal), 0, LENGTH, text, seal, to);

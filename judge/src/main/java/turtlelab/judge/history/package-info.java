@@ -1,4 +1,6 @@
-/** What clients asked and were told, and the file that keeps it. */
+/**
+ * The history of client requests and responses, and its file format.
+ */
 @NullMarked
 package turtlelab.judge.history;
 

@@ -7,7 +7,9 @@ import turtlelab.judge.history.Reply;
 import turtlelab.judge.history.Request;
 import turtlelab.judge.member.Member;
 
-/** One thread's requests to one member: one at a time, each sent once and written down. */
+/**
+ * A single-threaded client of one member. It sends each request once, and records it.
+ */
 final class Client {
 
     private static final Duration AFTER_TROUBLE = Duration.ofMillis(50);
@@ -30,7 +32,7 @@ final class Client {
         var reply = member.send(request);
         journal.write(new Line.Operation(number, member.name(), at, journal.now(), request, reply));
         if (reply.outcome() == Reply.Outcome.UNKNOWN) {
-            number = journal.newClient(); // the old one's request may be under way for ever
+            number = journal.newClient(); // the old client's request may stay in flight forever
         }
         if (!reply.answered()) {
             pause(AFTER_TROUBLE);
@@ -38,7 +40,9 @@ final class Client {
         return reply;
     }
 
-    /** One that nobody has written yet. */
+    /**
+ * A value that has never been written.
+ */
     String newValue() {
         return number + "." + ++values;
     }
@@ -47,7 +51,9 @@ final class Client {
         return chance.nextLong(1, 1L << 48);
     }
 
-    /** One of so many, by chance. */
+    /**
+ * A random number below {@code count}.
+ */
     int pick(int count) {
         return chance.nextInt(count);
     }

@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 import turtlelab.join.base.Deadline;
 
-/** Threads that each do one thing again and again. */
+/**
+ * A group of threads, each of which repeats one task.
+ */
 final class Crew {
 
     private static final Duration ENDING = Duration.ofSeconds(60);
@@ -36,7 +38,9 @@ final class Crew {
         }
     }
 
-    /** Throws what one of them has met, such as a full disk. */
+    /**
+ * Rethrows the first failure of a thread, such as a full disk.
+ */
     void check() {
         var met = failure.get();
         if (met != null) {
@@ -44,13 +48,17 @@ final class Crew {
         }
     }
 
-    /** Ends them in whatever they wait for. */
+    /**
+ * Stops the threads by interrupting them.
+ */
     void dismiss() {
         isOver = true;
         threads.forEach(Thread::interrupt);
     }
 
-    /** The same, but a request that is under way gets a moment for its answer. */
+    /**
+ * Stops the threads, giving requests in flight until the deadline to complete.
+ */
     void dismissBy(Deadline deadline) {
         isOver = true;
         try {
@@ -63,7 +71,9 @@ final class Crew {
         dismiss();
     }
 
-    /** Lets each finish what it is at. */
+    /**
+ * Stops the threads after their current iteration.
+ */
     void finish() throws InterruptedException {
         isOver = true;
         for (var thread : threads) {

@@ -8,10 +8,14 @@ import turtlelab.judge.history.Request.Guard;
 import turtlelab.judge.history.Request.Verb;
 import turtlelab.judge.history.Request.Write;
 
-/** What a client does for each {@link Workload}. */
+/**
+ * A generator of one client's operations for each {@link Workload}.
+ */
 record Habits(Client client) {
 
-    /** Few, so that clients get in each other's way. */
+    /**
+ * Few keys, so that clients contend.
+ */
     private static final int KEYS = 8;
 
     private static final String FOLDER = "k/";
@@ -20,7 +24,9 @@ record Habits(Client client) {
     private static final Duration BETWEEN_KEEPALIVES = Duration.ofMillis(500);
     private static final Duration BETWEEN_LOCKS = Duration.ofMillis(50);
 
-    /** Whether it is over at once; the others need clients of their own. */
+    /**
+ * Whether the workload never waits; the others need dedicated clients.
+ */
     static boolean isBrisk(Workload workload) {
         return switch (workload) {
             case LEASES, LOCKS, SLEEPY_HOLDER -> false;

@@ -7,7 +7,9 @@ import java.util.function.Consumer;
 import turtlelab.join.base.Clock;
 import turtlelab.judge.history.Line;
 
-/** Where all threads of a recording write, and their one clock. */
+/**
+ * The history output and the clock that all threads of a recording share.
+ */
 final class Journal {
 
     private final Consumer<Line> history;
@@ -22,7 +24,9 @@ final class Journal {
         this.time = time;
     }
 
-    /** Time counts from here. */
+    /**
+ * Writes the first line and starts the clock.
+ */
     void begin(Line.Begin first) {
         write(first);
         origin = time.nanos();
@@ -43,7 +47,9 @@ final class Journal {
         }
     }
 
-    /** Only the first word of each term is news. */
+    /**
+ * Records only the first report of each term.
+ */
     synchronized void leads(String member, long inTerm) {
         if (inTerm > term) {
             term = inTerm;

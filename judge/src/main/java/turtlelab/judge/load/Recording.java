@@ -14,7 +14,7 @@ import turtlelab.judge.history.Request;
 import turtlelab.judge.member.Member;
 
 /**
- * A cluster under load, from {@link #begin} to {@link #end}. Closing removes the keys that it made.
+ * A recorder that runs workloads on a cluster from {@link #begin} to {@link #end}. Closing it deletes the keys that it created.
  */
 public final class Recording implements AutoCloseable {
 
@@ -33,7 +33,9 @@ public final class Recording implements AutoCloseable {
     private final List<Witness> witnesses = new ArrayList<>();
     private String mishap = "";
 
-    /** Nothing was written; the message says why, and what to do. */
+    /**
+ * Thrown before anything is written; the message gives the cause and the fix.
+ */
     public static final class CannotBegin extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -42,7 +44,9 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** Takes these members over, and closes them in the end. */
+    /**
+ * Takes ownership of the member clients and closes them in the end.
+ */
     public Recording(
             List<Member> members, Consumer<Line> history, Clock time, SplittableRandom chance) {
         this.members = members;
@@ -71,11 +75,11 @@ public final class Recording implements AutoCloseable {
     private long emptyAt() throws CannotBegin, InterruptedException {
         var deadline = Deadline.in(FIRST_ANSWER, time);
         while (true) {
-            // All are asked: endpoints may be of several clusters by mistake.
+            // Query all endpoints: by mistake, they may belong to different clusters.
             var found = InParallel.map(members, it -> it.send(Request.get(ALL)));
             if (found.stream().anyMatch(it -> !it.seen().isEmpty())) {
                 throw new CannotBegin(
-                        "there are keys under the prefix, and they are not ours: choose another");
+                        "there are keys under the prefix already: choose another prefix");
             }
             var answer = found.stream().filter(Reply::answered).findFirst();
             if (answer.isPresent()) {
@@ -83,7 +87,7 @@ public final class Recording implements AutoCloseable {
             }
             if (deadline.isOver()) {
                 throw new CannotBegin(
-                        "the cluster does not serve (%s): make it healthy first"
+                        "the cluster is unavailable (%s): make it healthy first"
                                 .formatted(found.getFirst().why()));
             }
             time.pause(PAUSE);
@@ -117,7 +121,9 @@ public final class Recording implements AutoCloseable {
         journal.write(new Line.Struck(fault, journal.now(), words));
     }
 
-    /** The faults were not played as they were meant to be. */
+    /**
+ * Records that the fault script did not run as planned.
+ */
     public void brokenOff(String why) {
         mishap = why;
     }
@@ -126,14 +132,18 @@ public final class Recording implements AutoCloseable {
         journal.write(new Line.Healed(fault, journal.now()));
     }
 
-    /** How many there were so far; throws what has stopped the recording. */
+    /**
+ * The operation count so far; rethrows a failure that stopped the recording.
+ */
     public long operations() {
         clients.check();
         observers.check();
         return journal.operations();
     }
 
-    /** Ends the load, waits until every watch has told of a last write, and asks for hashes. */
+    /**
+ * Stops the load, waits until every watch has delivered a final write, and collects hashes.
+ */
     public void end() throws InterruptedException {
         clients.finish();
         var deadline = Deadline.in(CATCHING_UP, time);
@@ -148,7 +158,9 @@ public final class Recording implements AutoCloseable {
         journal.write(new Line.End(journal.now(), mishap));
     }
 
-    /** Its revision; 0 when the cluster takes none. */
+    /**
+ * The revision of a final write; 0 if the cluster accepts none.
+ */
     private long lastWrite(Deadline deadline) throws InterruptedException {
         for (int turn = 0; !deadline.isOver(); turn++) {
             var client = new Client(members.reversed().get(turn % members.size()), journal, chance);
@@ -162,10 +174,10 @@ public final class Recording implements AutoCloseable {
 
     @Override
     public void close() {
-        clients.dismissBy(Deadline.in(LAST_ANSWERS, time)); // or they write behind the sweeping
+        clients.dismissBy(Deadline.in(LAST_ANSWERS, time)); // else writes follow cleanup
 
         observers.dismiss();
-        boolean isClean = witnesses.isEmpty(); // it never began: what is there is not ours
+        boolean isClean = witnesses.isEmpty(); // never started, so existing keys are not ours
         for (var member : members) {
             isClean = isClean || member.send(Request.delete(ALL)).answered();
             member.close();

@@ -7,7 +7,9 @@ import turtlelab.judge.history.Change;
 import turtlelab.judge.history.Line;
 import turtlelab.judge.member.Member;
 
-/** Keeps an eye on one member: a watch that is resumed again and again, its role, its hash. */
+/**
+ * A recorder of one member's watch events (resuming the watch repeatedly), role and KV hash.
+ */
 final class Witness {
 
     private static final Duration PAUSE = Duration.ofMillis(100);
@@ -17,7 +19,9 @@ final class Witness {
     private final AtomicLong revision;
     private boolean resumes;
 
-    /** Of all that comes after this revision. */
+    /**
+ * Records the events after this revision.
+ */
     Witness(Member member, Journal journal, long revision) {
         this.member = member;
         this.journal = journal;
@@ -44,12 +48,16 @@ final class Witness {
         journal.pause(PAUSE);
     }
 
-    /** The last that its watch has told of. */
+    /**
+ * The last revision that the watch delivered.
+ */
     long revision() {
         return revision.get();
     }
 
-    /** Notes its hash, and returns whether there is one. */
+    /**
+ * Records the member's hash, and returns whether it was available.
+ */
     boolean askForHash(long upTo) {
         var sum = member.hash(upTo);
         sum.ifPresent(

@@ -4,7 +4,9 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** What clients do. */
+/**
+ * A mix of client operations.
+ */
 public enum Workload {
     /** Put, get and delete of a few keys. */
     KEYS,
@@ -14,16 +16,24 @@ public enum Workload {
     TXN,
     /** Reads of all those keys at once. */
     RANGES,
-    /** Leases that are kept alive for a while, and then left to run out. */
+    /**
+ * Leases that are kept alive for a while, and then left to expire.
+ */
     LEASES,
-    /** A lock, and a write behind its fence. */
+    /**
+ * A lock, and a write guarded by its fencing token.
+ */
     LOCKS,
     /** Reads that may be stale. */
     SERIALIZABLE,
-    /** A holder of the lock who stands still for longer than his lease. */
+    /**
+ * A lock holder that pauses for longer than its lease TTL.
+ */
     SLEEPY_HOLDER;
 
-    /** All that surprise nobody. */
+    /**
+ * The workloads that are not meant to show permitted anomalies.
+ */
     public static Set<Workload> usual() {
         return EnumSet.range(KEYS, LOCKS);
     }

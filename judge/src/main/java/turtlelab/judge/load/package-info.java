@@ -1,4 +1,6 @@
-/** Clients that load a cluster, and write down all that they are told. */
+/**
+ * Clients that run workloads on a cluster and record every response.
+ */
 @NullMarked
 package turtlelab.judge.load;
 

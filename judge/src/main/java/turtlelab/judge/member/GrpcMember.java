@@ -37,13 +37,17 @@ import turtlelab.judge.history.Change;
 import turtlelab.judge.history.Reply;
 import turtlelab.judge.history.Request;
 
-/** A member behind etcd's v3 API. */
+/**
+ * A client of one member over etcd's v3 gRPC API.
+ */
 public final class GrpcMember implements Member {
 
     private static final Duration WATCH = Duration.ofSeconds(3);
     private static final Duration HASH = Duration.ofSeconds(20);
 
-    /** Held, because the JDK forgets the level of a logger that nobody holds. */
+    /**
+ * Strong references: the JDK loses the level of an unreferenced logger.
+ */
     private static final List<Logger> LIBRARIES =
             List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
@@ -57,11 +61,10 @@ public final class GrpcMember implements Member {
     private final Duration patience;
 
     /**
-     * Connects when it is asked.
-     *
-     * @param prefix of all keys; ends in a slash
-     * @param patience after which the outcome of a request is unknown
-     */
+ * Connects on first use.
+ * @param prefix the prefix of all keys; ends in a slash
+ * @param patience the time after which a request's outcome is unknown
+ */
     public GrpcMember(String name, URI url, Tls tls, String prefix, Duration patience) {
         this.name = name;
         this.prefix = new Prefix(prefix);
@@ -93,14 +96,14 @@ public final class GrpcMember implements Member {
         } catch (StatusRuntimeException e) {
             var code = e.getStatus().getCode();
             if (e.getCause() instanceof ConnectException) {
-                channel.resetConnectBackoff(); // or it would be missed for long when it is back
+                channel.resetConnectBackoff(); // reconnect as soon as the member is back
                 return Reply.none(Reply.Outcome.FAILED, "no connection");
             }
             var why =
                     code == Status.Code.DEADLINE_EXCEEDED
-                            ? "no answer in time"
+                            ? "timed out"
                             : String.valueOf(e.getStatus().getDescription());
-            // Even "database space exceeded" may be said of a write that was done.
+            // Even "database space exceeded" may be returned for a write that was applied.
             return Reply.none(
                     code == Status.Code.NOT_FOUND ? Reply.Outcome.FAILED : Reply.Outcome.UNKNOWN,
                     why);
@@ -184,7 +187,7 @@ public final class GrpcMember implements Member {
                     told.accept(events.stream().map(prefix::change).toList());
                 }
             }
-        } catch (StatusRuntimeException _) { // as every watch ends
+        } catch (StatusRuntimeException _) { // the normal end of a watch
             channel.resetConnectBackoff();
         }
     }

@@ -8,21 +8,31 @@ import turtlelab.judge.history.Change;
 import turtlelab.judge.history.Reply;
 import turtlelab.judge.history.Request;
 
-/** One member of a cluster, under a prefix that callers never see. For any number of threads. */
+/**
+ * The recorder's client of one member. It prefixes all keys transparently. Thread-safe.
+ */
 public interface Member extends AutoCloseable {
 
     String name();
 
-    /** Sends it once, and waits for a limited time. */
+    /**
+ * Sends the request once, with a timeout.
+ */
     Reply send(Request request);
 
-    /** Hands on the messages of a watch from this revision, for some seconds or until it breaks. */
+    /**
+ * Delivers watch responses from this revision on, for a few seconds or until the watch fails.
+ */
     void watch(long revision, Consumer<List<Change>> told);
 
-    /** Its term, if it says that it leads. */
+    /**
+ * The member's term, if it reports being the leader.
+ */
     OptionalLong leads();
 
-    /** Empty when it does not answer, or has not got so far. */
+    /**
+ * Empty if the member does not respond or has not reached the revision.
+ */
     Optional<Sum> hash(long revision);
 
     /** A hash of all revisions since a compaction. */

@@ -15,14 +15,18 @@ import turtlelab.judge.history.Change;
 import turtlelab.judge.history.Reply;
 import turtlelab.judge.history.Request;
 
-/** Turns requests into etcd's messages and back. No key gets by without the prefix. */
+/**
+ * A converter between requests and etcd's messages that prefixes every key.
+ */
 record Prefix(String text) {
 
     ByteString key(String key) {
         return ByteString.copyFromUtf8(text + key);
     }
 
-    /** Where the range ends that a key stands for; the prefix ends in a slash, so "" is all. */
+    /**
+ * The range end for a key; the prefix ends in a slash, so "" selects all keys.
+ */
     ByteString end(String key) {
         var whole = text + key;
         return whole.endsWith("/")

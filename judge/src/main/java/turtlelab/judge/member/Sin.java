@@ -3,25 +3,37 @@ package turtlelab.judge.member;
 import java.util.Locale;
 
 /**
- * A promise that is broken on purpose, between the recorder and a member. The cluster is innocent.
+ * A deliberate violation of a guarantee, injected on the client side. The cluster is not faulty.
  */
 public enum Sin {
-    /** A read gets the answer of an earlier one. */
+    /**
+ * A read returns the response of an earlier one.
+ */
     STALE_READ,
     /** A put is acknowledged, and never sent. */
     LOST_WRITE,
-    /** A put is done, and called refused. */
+    /**
+ * A put is applied, but reported as failed.
+ */
     FAILED_WRITE_APPLIED,
     /** A put is sent twice. */
     DUPLICATE_WRITE,
-    /** A message of the watch is left out. */
+    /**
+ * A watch response is dropped.
+ */
     MISSING_EVENT,
-    /** A lease is ended as soon as it has a key. */
+    /**
+ * A lease is revoked as soon as it has a key.
+ */
     EARLY_LEASE_EXPIRY,
-    /** The lock is granted without asking. */
+    /**
+ * The lock is granted without a request to the cluster.
+ */
     DOUBLE_LOCK;
 
-    /** The member behind a proxy that commits this sin now and then. */
+    /**
+ * Wraps the client in a proxy that injects this anomaly periodically.
+ */
     public Member before(Member member) {
         return new Sinner(this, member);
     }

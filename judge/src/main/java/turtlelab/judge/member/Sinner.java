@@ -11,7 +11,9 @@ import turtlelab.judge.history.Change;
 import turtlelab.judge.history.Reply;
 import turtlelab.judge.history.Request;
 
-/** The proxy that commits a {@link Sin}: at its first chance, and then at every hundredth. */
+/**
+ * A proxy that injects an {@link Sin} at the first opportunity, and then at every hundredth.
+ */
 final class Sinner implements Member {
 
     private static final int EVERY = 100;

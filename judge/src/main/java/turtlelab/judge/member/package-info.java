@@ -1,4 +1,6 @@
-/** The one way by which the recorder reaches a cluster, and sins that bend it on purpose. */
+/**
+ * The recorder's only client of a cluster, and anomaly injection.
+ */
 @NullMarked
 package turtlelab.judge.member;
 

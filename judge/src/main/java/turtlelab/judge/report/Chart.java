@@ -10,7 +10,9 @@ import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Course.Stretch;
 import turtlelab.judge.verdict.Verdict;
 
-/** Lanes along one time line, however they are drawn. */
+/**
+ * A chart of lanes on one time axis, independent of the output format.
+ */
 record Chart(long from, long to, List<Lane> lanes) {
 
     enum Ink {
@@ -22,7 +24,9 @@ record Chart(long from, long to, List<Lane> lanes) {
 
     record Lane(String label, Ink ink, List<Stretch> stretches) {}
 
-    /** The whole run, with a mark wherever a breach is shown. */
+    /**
+ * The whole run, with a mark for each reported violation.
+ */
     static Chart of(Verdict verdict) {
         var course = verdict.course();
         var lanes = new ArrayList<>(List.of(new Lane("writes", Ink.WRITES, course.writing())));
@@ -34,12 +38,14 @@ record Chart(long from, long to, List<Lane> lanes) {
                         .map(Cited::stretch)
                         .toList();
         if (!marks.isEmpty()) {
-            lanes.add(new Lane("contradictions", Ink.EXHIBIT, marks));
+            lanes.add(new Lane("violations", Ink.EXHIBIT, marks));
         }
         return new Chart(0, course.length(), lanes);
     }
 
-    /** The time of these lines, with the leaders and faults of that time. */
+    /**
+ * The period around these lines, with its leaders and faults.
+ */
     static Chart around(List<Cited> lines, Course course) {
         long from = lines.stream().mapToLong(it -> it.stretch().from()).min().orElse(0);
         long to = lines.stream().mapToLong(it -> it.stretch().to()).max().orElse(0);
@@ -67,7 +73,9 @@ record Chart(long from, long to, List<Lane> lanes) {
                                 Stretch::name, LinkedHashMap::new, Collectors.toList()));
     }
 
-    /** Where a time lies, from 0 to 1. */
+    /**
+ * The position of a time on the axis, from 0 to 1.
+ */
     double place(long at) {
         return Math.clamp((at - from) / (double) Math.max(1, to - from), 0, 1);
     }

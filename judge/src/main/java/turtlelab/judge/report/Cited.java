@@ -7,10 +7,14 @@ import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;
 
-/** A line of the history that an exhibit shows. */
+/**
+ * A history line cited by a counterexample.
+ */
 record Cited(int number, Line line) {
 
-    /** In the order of time. */
+    /**
+ * The counterexample's lines in time order.
+ */
     static List<Cited> in(Verdict verdict, Exhibit exhibit) {
         return verdict.lines().entrySet().stream()
                 .filter(it -> exhibit.lines().contains(it.getKey()))

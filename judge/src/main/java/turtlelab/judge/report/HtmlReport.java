@@ -9,7 +9,9 @@ import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;
 
-/** A verdict as one page that needs no other file and runs no script. */
+/**
+ * A report as one self-contained HTML page without scripts.
+ */
 public final class HtmlReport {
 
     private final Verdict verdict;
@@ -35,9 +37,9 @@ public final class HtmlReport {
                 verdict.standing().name(),
                 verdict.standing(),
                 verdict.reason());
-        add("<h2>What happened</h2><p>{}<br>{}</p>", course.title(), course.summary());
+        add("<h2>Timeline</h2><p>{}<br>{}</p>", course.title(), course.summary());
         draw(Chart.of(verdict));
-        add("<h2>What was promised</h2><table>");
+        add("<h2>Guarantees</h2><table>");
         for (var it : verdict.rulings()) {
             add(
                     "<tr><th class='{}'>{}<td>{}<td>{}",
@@ -48,7 +50,7 @@ public final class HtmlReport {
         }
         add("</table>");
         for (var ruling : verdict.rulings()) {
-            ruling.breaches().forEach(it -> show("Broken: " + ruling.promise().sentence(), it));
+            ruling.breaches().forEach(it -> show("Violated: " + ruling.promise().sentence(), it));
         }
         verdict.surprises().forEach(it -> show("Surprising, but allowed", it));
     }
@@ -89,7 +91,9 @@ public final class HtmlReport {
         return String.format(Locale.ROOT, "%.2f%%", 100 * share);
     }
 
-    /** The only way onto the page: each value takes the place of a {@code {}}, as text. */
+    /**
+ * Appends markup, replacing each {@code {}} by an escaped value. All output goes through here.
+ */
     private void add(String markup, Object... values) {
         var parts = markup.split("\\{}", -1);
         for (int i = 0; i < values.length; i++) {

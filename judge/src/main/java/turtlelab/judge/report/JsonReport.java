@@ -8,7 +8,9 @@ import java.util.Locale;
 import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;
 
-/** A verdict for programs. */
+/**
+ * A machine-readable report.
+ */
 public final class JsonReport {
     private JsonReport() {}
 

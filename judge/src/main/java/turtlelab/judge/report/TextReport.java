@@ -9,7 +9,9 @@ import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;
 
-/** A verdict for a terminal; the last lines say how it stands. */
+/**
+ * A report for a terminal, with the verdict at the end.
+ */
 public final class TextReport {
 
     private static final int WIDEST = 120;
@@ -23,7 +25,9 @@ public final class TextReport {
         this.width = Math.min(width, WIDEST);
     }
 
-    /** Lines of at most so many columns. What a history holds cannot steer the terminal. */
+    /**
+ * Lines of at most {@code width} columns, free of control characters from the history.
+ */
     public static List<String> of(Verdict verdict, int width) {
         var report = new TextReport(verdict, width);
         report.write();
@@ -52,8 +56,8 @@ public final class TextReport {
         for (var ruling : verdict.rulings()) {
             if (!ruling.breaches().isEmpty()) {
                 lines.add("");
-                say("Promised: ", ruling.promise().sentence());
-                show("Happened: ", ruling.breaches().getFirst());
+                say("Violated: ", ruling.promise().sentence());
+                show("Observed: ", ruling.breaches().getFirst());
             }
         }
         for (var surprise : verdict.surprises()) {

@@ -1,4 +1,6 @@
-/** A verdict for the terminal, as a page, and for programs. */
+/**
+ * The checker's reports: text, HTML and JSON.
+ */
 @NullMarked
 package turtlelab.judge.report;
 

@@ -8,7 +8,9 @@ import turtlelab.judge.history.Request;
 import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
-/** Replays: each answer is held against what the store was at the revision that it names. */
+/**
+ * A checker that compares each response with the store's state at the reported revision.
+ */
 final class AnswerRule {
 
     private final Docket docket = new Docket(Promise.ANSWERS);
@@ -18,11 +20,13 @@ final class AnswerRule {
         this.ledger = ledger;
     }
 
-    /** Of an operation that was answered. */
+    /**
+ * Checks a successful operation.
+ */
     void take(Line.Operation operation, int line) {
         var reply = operation.reply();
         if (reply.revision() > ledger.horizon()) {
-            docket.doubted("no watch got as far as the last answers");
+            docket.doubted("no watch reached the revision of the last responses");
             return;
         }
         docket.tried();
@@ -50,14 +54,16 @@ final class AnswerRule {
                     Stream.concat(missed, seen.stream().filter(it -> !truth.contains(it)))
                             .findFirst();
             docket.broken(
-                    "At revision %d the store had %s, but a read found %s."
+                    "At revision %d the store had %s, but a read returned %s."
                             .formatted(revision, truth, seen),
                     wrong.map(it -> lineOf(it.key(), revision)).orElse(0),
                     line);
         }
     }
 
-    /** Whether it had to write when the store was at this revision. */
+    /**
+ * Checks whether the request had to write, given the state at this revision.
+ */
     void checkDecision(Request request, boolean wrote, long revision, int line) {
         boolean due =
                 request.guards().stream()
@@ -75,8 +81,8 @@ final class AnswerRule {
                                     revision,
                                     request,
                                     due
-                                            ? "had to write, and did not"
-                                            : "had no right to write, and did"),
+                                            ? "should have written, but did not"
+                                            : "should not have written, but did"),
                     other,
                     line);
         }
@@ -91,6 +97,6 @@ final class AnswerRule {
     }
 
     Ruling ruling() {
-        return docket.ruling("answers");
+        return docket.ruling("responses");
     }
 }

@@ -9,7 +9,9 @@ import turtlelab.judge.history.Line;
 import turtlelab.judge.verdict.Course;
 import turtlelab.judge.verdict.Course.Stretch;
 
-/** Notes how a run went: faults, leaders, and when the cluster wrote. */
+/**
+ * A builder of a run's timeline: faults, leaders, and periods of successful writes.
+ */
 final class Chronicle {
 
     private static final long SLOT = 100_000_000;
@@ -48,15 +50,15 @@ final class Chronicle {
         } else if (!operation.reply().answered()) {
             unanswered++;
             if (operation.request().lease()
-                    == 0) { // locks are taken and leases end in fair weather, too
+                    == 0) { // lease and lock calls fail without faults too
                 troubled.set(slot(operation.until()));
             }
         }
     }
 
     /**
-     * Whether there was an election, or a request without an answer, while a fault was in force.
-     */
+ * Whether an election or an unsuccessful request occurred while a fault was active.
+ */
     boolean isBitten() {
         return faults().stream()
                 .anyMatch(it -> !troubled.get(slot(it.from()), slot(it.to()) + 1).isEmpty());

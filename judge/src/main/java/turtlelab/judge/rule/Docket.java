@@ -8,7 +8,9 @@ import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 import turtlelab.judge.verdict.Standing;
 
-/** Collects what speaks for and against one promise. */
+/**
+ * A collector of the checked cases and the violations of one guarantee.
+ */
 final class Docket {
 
     private static final int SHOWN = 2;
@@ -27,7 +29,9 @@ final class Docket {
         cases++;
     }
 
-    /** Lines with the number 0 are none. */
+    /**
+ * Records a violation; line numbers of 0 are ignored.
+ */
     void broken(String sentence, int... lines) {
         if (++breaches <= SHOWN) {
             shown.add(
@@ -41,11 +45,13 @@ final class Docket {
         doubt = why;
     }
 
-    /** How it stands after so many cases of this name. */
+    /**
+ * The result; {@code name} labels the count of checked cases.
+ */
     Ruling ruling(String name) {
         if (breaches > 0) {
             return new Ruling(
-                    promise, Standing.BROKEN, "breaches: " + breaches, List.copyOf(shown));
+                    promise, Standing.BROKEN, "violations: " + breaches, List.copyOf(shown));
         }
         if (!doubt.isEmpty()) {
             return new Ruling(promise, Standing.UNPROVED, doubt, List.of());

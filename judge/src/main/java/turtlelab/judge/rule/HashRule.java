@@ -8,7 +8,9 @@ import turtlelab.judge.history.Line;
 import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
-/** All members have one hash in the end; one that is missing does not count as equal. */
+/**
+ * A checker that all members end with the same KV hash. A missing hash is inconclusive.
+ */
 final class HashRule {
 
     private final Docket docket = new Docket(Promise.HASHES);
@@ -27,7 +29,7 @@ final class HashRule {
             first = hash;
             firstLine = line;
         } else if (first.compacted() != hash.compacted() || first.revision() != hash.revision()) {
-            docket.doubted("somebody compacted while the hashes were made");
+            docket.doubted("a compaction ran while the hashes were computed");
         } else if (first.hash() != hash.hash()) {
             docket.broken(
                     "The data of %s and %s differ.".formatted(first.member(), hash.member()),

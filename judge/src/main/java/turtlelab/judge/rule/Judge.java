@@ -13,8 +13,7 @@ import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Verdict;
 
 /**
- * Judges a history. The first reading learns from the watches what the store was at each revision;
- * the second holds every operation against that; the third fetches the lines that are shown.
+ * The consistency checker. It reads a history three times: to rebuild each revision's state from the watch events, to check every operation against it, and to fetch the lines to report.
  */
 public final class Judge {
 

@@ -11,8 +11,7 @@ import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
 /**
- * A lease lives as long as its last answer said. Time is counted from the request to the hearing of
- * the end, so a slow network or recorder can only speak for the cluster.
+ * A checker that no lease expires before its last granted TTL. Time runs from sending the request to observing the expiry, so a slow network or recorder cannot cause a false violation.
  */
 final class LeaseRule {
 
@@ -41,14 +40,14 @@ final class LeaseRule {
     Ruling ruling() {
         var docket = new Docket(Promise.LEASES);
         for (var entry : ledger.entries()) {
-            // A member also deletes the key of who gives up waiting for the lock.
+            // A member also deletes the key of a client that stops waiting for the lock.
             if (entry.change.deletes()
                     && entry.author == 0
                     && !entry.change.key().startsWith(Request.LOCK)) {
                 check(entry, docket);
             }
         }
-        return docket.ruling("leases that ran out");
+        return docket.ruling("expired leases");
     }
 
     private void check(Ledger.Entry end, Docket docket) {
@@ -60,7 +59,7 @@ final class LeaseRule {
         docket.tried();
         if (end.heard < word.until()) {
             docket.broken(
-                    "Lease %x was promised until %s, but its key was gone at %s."
+                    "Lease %x was valid until %s, but its key was gone at %s."
                             .formatted(
                                     lease, Course.seconds(word.until()), Course.seconds(end.heard)),
                     word.line(),

@@ -8,19 +8,25 @@ import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.judge.history.Change;
 
-/** Every change that any watch told of: what the store was at each revision. */
+/**
+ * A model of the store at each revision, built from the events of all watches.
+ */
 final class Ledger {
 
     private final List<Entry> all = new ArrayList<>();
     private final NavigableMap<String, List<Entry>> byKey = new TreeMap<>();
 
-    /** A change, with the line that told of it first. */
+    /**
+ * A change, with the history line that first reported it.
+ */
     static final class Entry {
         final Change change;
         final int line;
         final long heard;
 
-        /** A bit for each member whose watch told of it. */
+        /**
+ * A bit for each member whose watch delivered the change.
+ */
         long tellers;
 
         /** The line of the operation that made it; 0 while none is known. */
@@ -37,7 +43,9 @@ final class Ledger {
         }
     }
 
-    /** The entry of this revision and key, which is made if it is the first. */
+    /**
+ * The entry for this revision and key, created if absent.
+ */
     Entry enter(Change told, int line, long heard) {
         var ofKey = byKey.computeIfAbsent(told.key(), _ -> new ArrayList<>());
         int place = after(ofKey, told.revision());
@@ -60,12 +68,16 @@ final class Ledger {
         return entry;
     }
 
-    /** In the order of revisions. */
+    /**
+ * All entries in revision order.
+ */
     List<Entry> entries() {
         return all;
     }
 
-    /** The last revision of which anything is known. */
+    /**
+ * The highest known revision.
+ */
     long horizon() {
         return all.isEmpty() ? 0 : all.getLast().revision();
     }
@@ -81,7 +93,9 @@ final class Ledger {
         return place == 0 ? Optional.empty() : Optional.of(ofKey.get(place - 1));
     }
 
-    /** The same, unless it was deleted. */
+    /**
+ * The last change of a key up to a revision, unless it is a delete.
+ */
     Optional<Entry> living(String key, long revision) {
         return last(key, revision).filter(it -> !it.change.deletes());
     }

@@ -14,19 +14,25 @@ import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
-/** Who gets the lock, or writes behind its fence, has nobody before him in the queue. */
+/**
+ * A checker that a client that acquires the lock, or makes a fenced write, is first in the queue.
+ */
 final class LockRule {
 
     private final Docket docket = new Docket(Promise.LOCKS);
     private final Ledger ledger;
 
-    /** Who is first in the queue, from each revision at which that may have changed. */
+    /**
+ * The head of the queue at each revision where it may have changed.
+ */
     private final NavigableMap<Long, Ledger.Entry> firsts = new TreeMap<>();
 
     private final Map<String, Integer> grants = new HashMap<>();
     private Optional<Exhibit> fenced = Optional.empty();
 
-    /** With a ledger that is complete. */
+    /**
+ * Requires a complete model.
+ */
     LockRule(Ledger ledger) {
         this.ledger = ledger;
         var queue = new LinkedHashMap<String, Ledger.Entry>();
@@ -66,13 +72,12 @@ final class LockRule {
     }
 
     /**
-     * One whose lease has ended by the time of the answer holds nothing; that is what fences are
-     * for.
-     */
+ * A client whose lease expired before the response holds nothing; fencing covers that case.
+ */
     private void checkFirst(String key, long revision, int line) {
         var first = firsts.floorEntry(revision);
         if (first == null || ledger.last(key, revision).isEmpty()) {
-            docket.broken("%s got the lock without a place in its queue.".formatted(key), line);
+            docket.broken("%s acquired the lock without a key in its queue.".formatted(key), line);
             return;
         }
         var holder = first.getValue().change.key();
@@ -88,8 +93,7 @@ final class LockRule {
     private Exhibit fenced(String key, int grant, int line) {
         int loss = ledger.last(key, Long.MAX_VALUE).map(it -> it.line).orElse(grant);
         return new Exhibit(
-                "A client believed that it held the lock, but its lease had run out. Only the"
-                        + " fence, a guard on the lock's key, stopped its write.",
+                "A client believed that it held the lock, but its lease had expired. Only the fencing token, a comparison on the lock's key, stopped its write.",
                 List.of(grant, loss, line));
     }
 

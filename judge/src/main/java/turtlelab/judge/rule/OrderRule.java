@@ -11,18 +11,24 @@ import turtlelab.judge.verdict.Exhibit;
 import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
-/** Real time: what begins after another's answer comes after it in the order of revisions. */
+/**
+ * A checker of real-time order: an operation that starts after another has completed must follow it in revision order.
+ */
 final class OrderRule {
 
     private final List<Span> spans = new ArrayList<>();
     private final List<Span> serializable = new ArrayList<>();
 
-    /** The answers that were the first to name so high a revision, by their time. */
+    /**
+ * The responses that raised the highest revision seen, by completion time.
+ */
     private final List<Span> records = new ArrayList<>();
 
     private record Span(int line, long from, long to, long revision, boolean wrote) {}
 
-    /** Of an operation that was answered. */
+    /**
+ * Adds a successful operation.
+ */
     void take(Line.Operation operation, int line) {
         var reply = operation.reply();
         var kind = operation.request().verb() == Request.Verb.SERIALIZABLE ? serializable : spans;
@@ -30,7 +36,9 @@ final class OrderRule {
                 new Span(line, operation.at(), operation.until(), reply.revision(), reply.wrote()));
     }
 
-    /** It has no end, since nobody was told. */
+    /**
+ * Adds a write that has no completion time, since it was never acknowledged.
+ */
     void take(WriteRule.Found write) {
         spans.add(
                 new Span(
@@ -41,7 +49,9 @@ final class OrderRule {
                         true));
     }
 
-    /** Stale serializable reads are allowed: they are a surprise only. */
+    /**
+ * Stale serializable reads are reported as allowed anomalies, not as violations.
+ */
     Ruling ruling(Consumer<Exhibit> surprise) {
         spans.sort(Comparator.comparingLong(Span::to));
         for (var span : spans) {
@@ -78,7 +88,7 @@ final class OrderRule {
                                                 .stream())
                         .toList();
         var allowed =
-                "Serializable reads ask no majority, and %d of %d came from the past. "
+                "Serializable reads need no quorum, and %d of %d were stale. "
                         .formatted(stale.size(), serializable.size());
         return stale.stream()
                 .max(Comparator.comparingLong(it -> it.known().revision() - it.read().revision()))
@@ -90,8 +100,7 @@ final class OrderRule {
     }
 
     private static String sentence(Span known, Span late) {
-        return ("A client had been told of revision %d. A request"
-                        + " that began after that got revision %d.")
+        return ("An operation completed at revision %d. A request that began after that got revision %d.")
                 .formatted(known.revision(), late.revision());
     }
 }

@@ -10,9 +10,7 @@ import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
 /**
- * Whenever the last fault is healed, writes soon go on. Only a request that was sent too late to be
- * excused, and came to nothing, speaks against that: a client that still waits for an old answer
- * has not tried.
+ * A checker that writes resume soon after the last active fault is healed. Only an unsuccessful write sent after the time limit is a violation; a client still waiting for an earlier response is not.
  */
 final class RecoveryRule {
 
@@ -29,7 +27,9 @@ final class RecoveryRule {
         }
     }
 
-    /** A time without faults. */
+    /**
+ * A period without faults.
+ */
     private static final class Calm {
         final int line;
         long end = Long.MAX_VALUE;
@@ -41,7 +41,9 @@ final class RecoveryRule {
         }
     }
 
-    /** Operations come after all other lines. */
+    /**
+ * Operations must be passed after all other lines.
+ */
     void take(Line line, int number) {
         switch (line) {
             case Line.Begin begin -> limit = begin.recovery();
@@ -87,8 +89,7 @@ final class RecoveryRule {
             var calm = since.getValue();
             if (calm.lateFailure.at() < calm.write.at()) {
                 docket.broken(
-                        ("%s after healing the cluster still took"
-                                        + " no write; %s are allowed (--recovery).")
+                        ("%s after healing the cluster still accepted no write; the limit is %s (--recovery).")
                                 .formatted(
                                         Course.seconds(calm.lateFailure.at() - since.getKey()),
                                         Course.seconds(limit)),
@@ -102,7 +103,7 @@ final class RecoveryRule {
         }
         return docket.ruling(
                 longest == 0
-                        ? "healings"
-                        : "at most %s, healings".formatted(Course.seconds(longest)));
+                        ? "recoveries"
+                        : "at most %s, recoveries".formatted(Course.seconds(longest)));
     }
 }

@@ -13,10 +13,7 @@ import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
 /**
- * The second opinion: each key alone, by values and times only. It trusts neither revisions nor
- * watches. With unique values no search is needed (Gibbons and Korach, "Testing shared memories",
- * 1997): a value must be the key's from the first answer about it to the last request that found
- * it, and no other fits into that time. Reads that found nothing say nothing here.
+ * An independent checker of per-key linearizability that uses only values and times, not revisions or watches. With unique values no search is needed (Gibbons and Korach, "Testing shared memories", 1997): a key must hold a value from the first response that involves it to the last request that read it, and no other value fits into that zone. Reads of absent keys are ignored.
  */
 final class RegisterRule {
 
@@ -83,7 +80,7 @@ final class RegisterRule {
             int begun = Sorted.countUpTo(lasting, it -> it.firstEnd, zone.lastStart - 1);
             if (zone.firstEnd < zone.written) {
                 docket.broken(
-                        "A value of %s was read that nobody had written by then.".formatted(key),
+                        "A value of %s was read before any client had written it.".formatted(key),
                         zone.firstLine);
             } else if (begun > 0 && lasting.get(begun - 1).lastStart > zone.firstEnd) {
                 var old = lasting.get(begun - 1);

@@ -3,11 +3,15 @@ package turtlelab.judge.rule;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** Searches lists that are sorted by a number which several items may share. */
+/**
+ * Binary search in lists sorted by a non-unique number.
+ */
 final class Sorted {
     private Sorted() {}
 
-    /** How many have this number or a smaller one. */
+    /**
+ * The count of items whose number is at most the given one.
+ */
     static <T> int countUpTo(List<T> items, ToLongFunction<T> number, long most) {
         if (items.isEmpty() || number.applyAsLong(items.getLast()) <= most) {
             return items.size(); // the usual case while a list grows

@@ -7,7 +7,9 @@ import turtlelab.judge.history.Line;
 import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
-/** Holds the members' watches against each other, and fills the ledger with what they tell. */
+/**
+ * A checker that compares the members' watches, and fills the revision model with their events.
+ */
 final class WatchRule {
 
     private final Docket docket = new Docket(Promise.WATCHES);
@@ -40,7 +42,9 @@ final class WatchRule {
         resumed++;
     }
 
-    /** Watches have to get so far; leases go on running out while they are closed. */
+    /**
+ * Sets the revision that watches must reach; leases keep expiring while watches are closed.
+ */
     void answered(long revision) {
         lastAnswer = Math.max(lastAnswer, revision);
     }
@@ -56,11 +60,11 @@ final class WatchRule {
             var entry = ledger.enter(change, line, events.at());
             if (!entry.change.equals(change)) {
                 docket.broken(
-                        "One watch says that %s, another that %s.".formatted(entry.change, change),
+                        "One watch reported that %s, another that %s.".formatted(entry.change, change),
                         entry.line,
                         line);
             } else if ((entry.tellers & watch.bit) != 0) {
-                blame(watch, "told twice that " + change, line);
+                blame(watch, "reported twice that " + change, line);
             } else if (change.revision() < watch.revision) {
                 blame(
                         watch,
@@ -68,7 +72,7 @@ final class WatchRule {
                                 .formatted(watch.revision, change.revision()),
                         line);
             } else if (change.revision() == watch.revision && line != watch.line) {
-                blame(watch, "tore revision %d into two messages".formatted(watch.revision), line);
+                blame(watch, "split revision %d across two responses".formatted(watch.revision), line);
             }
             entry.tellers |= watch.bit;
             watch.revision = Math.max(watch.revision, change.revision());
@@ -91,24 +95,26 @@ final class WatchRule {
     private void checkTold(Watch watch, Ledger.Entry entry) {
         if (entry.revision() > watch.revision) {
             if (entry.revision() <= lastAnswer) {
-                docket.doubted("the watch at " + watch.member + " did not get to the end");
+                docket.doubted("the watch at " + watch.member + " did not reach the last revision");
             }
         } else if ((entry.tellers & watch.bit) == 0) {
             docket.broken(
-                    "The watch at %s never told that %s, and went on to later ones."
+                    "The watch at %s never reported that %s, but delivered later events."
                             .formatted(watch.member, entry.change),
                     entry.line);
         }
     }
 
-    /** Finds what all watches have left out alike. */
+    /**
+ * Detects events that all watches missed.
+ */
     private void checkVersion(Ledger.Entry entry) {
         var change = entry.change;
         var before = ledger.last(change.key(), change.revision() - 1);
         long version = before.map(it -> it.change.version()).orElse(0L);
         if (change.deletes() ? version == 0 : change.version() != version + 1) {
             docket.broken(
-                    "No watch told how %s got from version %d to %d."
+                    "No watch reported how %s got from version %d to %d."
                             .formatted(change.key(), version, change.version()),
                     before.map(it -> it.line).orElse(0),
                     entry.line);

@@ -13,8 +13,7 @@ import turtlelab.judge.verdict.Promise;
 import turtlelab.judge.verdict.Ruling;
 
 /**
- * Finds each acknowledged write in the ledger, and an author for everything else in it. Since no
- * value is written twice, the ledger tells what became of a put whose outcome is unknown.
+ * A checker that every acknowledged write is in the revision model, and every other change has a matching request. Values are unique, so the model also resolves puts of unknown outcome.
  */
 final class WriteRule {
 
@@ -24,7 +23,9 @@ final class WriteRule {
 
     private record Unanswered(Line.Operation operation, int line) {}
 
-    /** An operation of unknown outcome that did happen. */
+    /**
+ * An operation of unknown outcome that took effect.
+ */
     record Found(Line.Operation operation, int line, long revision) {}
 
     WriteRule(Ledger ledger) {
@@ -61,7 +62,7 @@ final class WriteRule {
                     made.isEmpty() ? 0 : made.getFirst().line);
         } else if (made.stream().anyMatch(it -> it.author != 0)) {
             docket.broken(
-                    "Two were told that they made revision %d.".formatted(revision),
+                    "Two writes were acknowledged with revision %d.".formatted(revision),
                     made.getFirst().author,
                     line);
         } else {
@@ -69,7 +70,9 @@ final class WriteRule {
         }
     }
 
-    /** When all operations were taken: explains the changes that nobody was answered for. */
+    /**
+ * Matches unacknowledged changes to requests. Call it after the last operation.
+ */
     List<Found> settle() {
         var found = new ArrayList<Found>();
         for (var entry : ledger.entries()) {
@@ -87,12 +90,12 @@ final class WriteRule {
                     "No request is left to explain that %s.".formatted(entry.change), entry.line);
         } else if (author.operation().reply().outcome() == Reply.Outcome.FAILED) {
             docket.broken(
-                    "A write was refused, and yet %s.".formatted(entry.change),
+                    "A write was reported as failed, but %s.".formatted(entry.change),
                     author.line(),
                     entry.line);
         } else {
             claim(author.operation().request(), entry.revision(), author.line());
-            if (!entry.change.deletes()) { // deletes look alike: it may have been another one
+            if (!entry.change.deletes()) { // deletes are indistinguishable from each other
                 found.add(new Found(author.operation(), author.line(), entry.revision()));
             }
         }

@@ -1,4 +1,6 @@
-/** Judges a history, a rule for each promise. No clock, network or chance. */
+/**
+ * History checking, with one checker per guarantee. No clock, network or randomness.
+ */
 @NullMarked
 package turtlelab.judge.rule;
 

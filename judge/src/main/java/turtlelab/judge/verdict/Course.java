@@ -4,10 +4,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How a run went, whatever is to be thought of it. Times are those of its history.
- *
- * @param writing stretches in which writes were acknowledged
- * @param unanswered operations that were refused, or whose outcome is unknown
+ * The timeline of a run, independent of the verdict. Times are those of its history.
+ * @param writing the intervals in which writes were acknowledged
+ * @param unanswered the number of operations that failed, or whose outcome is unknown
  */
 public record Course(
         String title,
@@ -18,21 +17,27 @@ public record Course(
         long operations,
         long unanswered) {
 
-    /** Something that lasted. */
+    /**
+ * A named time interval.
+ */
     public record Stretch(String name, long from, long to) {}
 
     public int elections() {
         return Math.max(0, leaders.size() - 1);
     }
 
-    /** Its figures in a line. */
+    /**
+ * The totals, in one line.
+ */
     public String summary() {
-        return "Operations: %d in %d s, without an answer: %d. Faults: %d. Elections: %d."
+        return "Operations: %d in %d s, failed or unknown: %d. Faults: %d. Elections: %d."
                 .formatted(
                         operations, length / 1_000_000_000, unanswered, faults.size(), elections());
     }
 
-    /** A time of the history, for people. */
+    /**
+ * Formats a history time for display.
+ */
     public static String seconds(long nanos) {
         return String.format(Locale.ROOT, "%.3f s", nanos / 1e9);
     }

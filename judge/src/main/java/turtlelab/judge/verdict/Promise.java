@@ -1,16 +1,18 @@
 package turtlelab.judge.verdict;
 
-/** What etcd promises its clients. */
+/**
+ * A guarantee that etcd gives its clients. The constant names are keys of the JSON report.
+ */
 public enum Promise {
-    ANSWERS("Every answer is true at its revision."),
-    WRITES("What is acknowledged is written once; what is refused, never."),
-    ORDER("Nobody is told less than somebody was told before."),
-    REGISTERS("Each key has one value at a time, whatever revisions say."),
-    WATCHES("Every watch tells every change: once, whole, in order."),
-    LEASES("No lease ends before its time."),
-    LOCKS("No two hold the lock at once."),
-    HASHES("In the end all members have the same data."),
-    RECOVERY("After healing the cluster soon writes again.");
+    ANSWERS("Read consistency: every response matches the data at its revision."),
+    WRITES("Durability and at-most-once writes: an acknowledged write is applied exactly once, a failed one never."),
+    ORDER("Linearizability: a read never returns data older than a completed write."),
+    REGISTERS("Per-key linearizability: each key has one current value, checked without revisions."),
+    WATCHES("Watch order and completeness: every watch delivers every change once, in order."),
+    LEASES("Lease TTL: a lease never expires early."),
+    LOCKS("Mutual exclusion: at most one client holds the lock at a time."),
+    HASHES("KV hash agreement: all members end with the same data."),
+    RECOVERY("Recovery time: writes resume soon after the faults are healed.");
 
     private final String sentence;
 

@@ -1,11 +1,17 @@
 package turtlelab.judge.verdict;
 
-/** How a promise, or a whole run, stands; the worst comes last. */
+/**
+ * The outcome for a guarantee or a whole run; the worst comes last.
+ */
 public enum Standing {
-    /** Nothing happened that it is about. */
+    /**
+ * The run did not exercise the guarantee.
+ */
     UNTRIED("not tried"),
     KEPT("kept"),
-    /** What would decide it is missing. */
+    /**
+ * Inconclusive: the evidence is incomplete.
+ */
     UNPROVED("nothing proved"),
     BROKEN("broken");
 

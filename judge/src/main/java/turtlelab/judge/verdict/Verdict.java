@@ -6,11 +6,10 @@ import java.util.Map;
 import turtlelab.judge.history.Line;
 
 /**
- * All that is said of a history.
- *
- * @param bitten whether a fault made itself felt, by an election or a request without an answer
- * @param surprises what breaks no promise, though people think so
- * @param lines those that exhibits name, by their numbers
+ * The complete result of checking a history.
+ * @param bitten whether an election or an unsuccessful request occurred during a fault
+ * @param surprises anomalies that look like violations, but are allowed
+ * @param lines the lines that counterexamples cite, by number
  */
 public record Verdict(
         Course course,
@@ -26,19 +25,20 @@ public record Verdict(
                 : worst();
     }
 
-    /** Why it stands so, in a sentence. */
+    /**
+ * The explanation that follows the verdict.
+ */
     public String reason() {
         return switch (worst()) {
-            case BROKEN -> "The answers shown cannot all come from a cluster that keeps its word.";
-            case UNPROVED, UNTRIED -> "No promise was seen broken, but not all could be judged.";
+            case BROKEN -> "A guarantee was violated: a correct cluster cannot return these responses.";
+            case UNPROVED, UNTRIED -> "No violation was found, but not every guarantee could be checked.";
             case KEPT -> {
                 if (isToothless()) {
-                    yield "The faults did not bite: no election, no request without an answer. Try"
-                            + " harder ones.";
+                    yield "The faults had no effect: no election and no failed request. Try stronger ones.";
                 }
                 yield course.faults().isEmpty()
-                        ? "No fault was in force, so this speaks for fair weather only."
-                        : "The faults bit, and the cluster kept its word.";
+                        ? "No violation was found, but no faults were injected."
+                        : "The faults had an effect, and no guarantee was violated.";
             }
         };
     }

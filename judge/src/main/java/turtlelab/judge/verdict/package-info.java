@@ -1,4 +1,6 @@
-/** What is said of a history: each promise, how it stands, and what speaks against it. */
+/**
+ * The results of a check: each guarantee, its outcome and its counterexamples.
+ */
 @NullMarked
 package turtlelab.judge.verdict;
 

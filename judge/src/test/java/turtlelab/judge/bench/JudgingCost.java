@@ -9,7 +9,9 @@ import turtlelab.judge.history.HistoryWriter;
 import turtlelab.judge.rule.Judge;
 import turtlelab.judge.stage.HonestRun;
 
-/** Judges a million operations, which three watches have seen. */
+/**
+ * A benchmark that checks a million operations observed by three watches.
+ */
 final class JudgingCost {
     private JudgingCost() {}
 

@@ -15,7 +15,9 @@ import turtlelab.judge.load.Workload;
 import turtlelab.judge.member.GrpcMember;
 import turtlelab.judge.member.Member;
 
-/** The rate of one load with its history and without, in alternate seconds; watches run in both. */
+/**
+ * A benchmark of throughput with and without recording, in alternate seconds; watches run in both.
+ */
 final class RecordingCost {
     private static final int SECONDS = 40;
 
@@ -49,7 +51,7 @@ final class RecordingCost {
                                 Clock.SYSTEM,
                                 new SplittableRandom(1))) {
             recording.begin(new Plan("", Workload.usual(), 2, Double.MAX_VALUE, Duration.ZERO));
-            Clock.SYSTEM.pause(Duration.ofSeconds(SECONDS)); // compilers do their work
+            Clock.SYSTEM.pause(Duration.ofSeconds(SECONDS)); // JIT warm-up
             for (int second = 0; second < SECONDS; second++) {
                 writes.set(second % 2 == 0);
                 long before = recording.operations();

@@ -1,4 +1,6 @@
-/** What judging and recording cost; {@code .ci/costs} runs these. */
+/**
+ * Benchmarks of checking and recording; {@code .ci/costs} runs them.
+ */
 @NullMarked
 package turtlelab.judge.bench;
 

@@ -62,13 +62,13 @@ class HistoryFileTest {
     @Test
     void aHistoryWithoutItsEndIsRefused() {
         text = text.subList(0, 20);
-        assertThatThrownBy(this::read).hasMessageContaining("h.jsonl:21: the history is cut off");
+        assertThatThrownBy(this::read).hasMessageContaining("h.jsonl:21: the history is truncated");
     }
 
     @Test
     void anotherFileIsNoHistory() {
         text = List.of("nodes: 3");
-        assertThatThrownBy(this::read).hasMessageContaining("h.jsonl:1: this is no history");
+        assertThatThrownBy(this::read).hasMessageContaining("h.jsonl:1: not a history");
     }
 
     @Test

@@ -5,7 +5,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.join.house.Layers;
 import turtlelab.join.house.TopDown;
 
-/** Who may use whom in the judge. */
+/**
+ * The dependency rules of the checker's packages.
+ */
 class ArchitectureTest implements TopDown {
     private static final Layers LAYERS =
             Layers.of(

@@ -22,9 +22,9 @@ class ReportsTest {
         assertThat(String.join("\n", TextReport.of(verdict, 120)))
                 .containsSubsequence(
                         "a leads",
-                        "contradictions",
-                        "Promised: Nobody is told less",
-                        "Happened: A client had been told of revision 3",
+                        "violations",
+                        "Violated: Linearizability: a read never returns",
+                        "Observed: An operation completed at revision 3",
                         "line 9, 0.007 s: client 1 at a: put k=two",
                         "line 12",
                         "Verdict: broken.")

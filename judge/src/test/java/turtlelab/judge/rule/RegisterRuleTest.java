@@ -12,7 +12,9 @@ import turtlelab.judge.history.Request;
 import turtlelab.judge.stage.Story;
 import turtlelab.judge.verdict.Standing;
 
-/** The rule needs no search; here it is held against one. */
+/**
+ * Tests that compare the checker, which needs no search, with a brute-force search.
+ */
 class RegisterRuleTest {
 
     @Test

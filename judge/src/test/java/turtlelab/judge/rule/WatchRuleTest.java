@@ -24,13 +24,13 @@ class WatchRuleTest {
     @Test
     void messagesMayEndBetweenRevisions() {
         story.told("b", X, WITH_X).told("b", Z);
-        assertThat(complaint()).contains("standing=kept");
+        assertThat(complaint()).contains("=kept");
     }
 
     @Test
     void aRevisionComesWhole() {
         story.told("b", X).told("b", WITH_X, Z);
-        assertThat(complaint()).contains("tore revision 2");
+        assertThat(complaint()).contains("split revision 2");
     }
 
     @Test
@@ -42,13 +42,13 @@ class WatchRuleTest {
     @Test
     void nothingComesTwice() {
         story.told("a", Z);
-        assertThat(complaint()).contains("told twice");
+        assertThat(complaint()).contains("reported twice");
     }
 
     @Test
     void nothingIsLeftOut() {
         story.told("b", X, Z);
-        assertThat(complaint()).contains("b never told that revision 2 puts y=2");
+        assertThat(complaint()).contains("b never reported that revision 2 puts y=2");
     }
 
     @Test
@@ -66,6 +66,6 @@ class WatchRuleTest {
     @Test
     void aWatchThatStaysBehindProvesNothing() {
         story.got(3, "z", "3");
-        assertThat(complaint()).contains("standing=nothing proved");
+        assertThat(complaint()).contains("=nothing proved");
     }
 }

@@ -12,7 +12,9 @@ import turtlelab.judge.history.Line;
 import turtlelab.judge.history.Reply;
 import turtlelab.judge.history.Request;
 
-/** A store that keeps its word, asked by clients whose requests overlap, and some go unanswered. */
+/**
+ * A simulation of a correct store whose clients' requests overlap and sometimes time out.
+ */
 public final class HonestRun {
 
     private static final List<String> MEMBERS = List.of("turtle1", "turtle2", "turtle3");

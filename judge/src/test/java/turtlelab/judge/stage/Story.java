@@ -20,7 +20,7 @@ import turtlelab.judge.verdict.Standing;
 import turtlelab.judge.verdict.Verdict;
 
 /**
- * A history by hand, of the members a and b. One thing happens after the other, a millisecond each.
+ * A builder of histories for the members a and b. Events are sequential, a millisecond each.
  */
 public final class Story implements History {
 
@@ -49,7 +49,9 @@ public final class Story implements History {
         return then(at -> new Line.Operation(1, "a", at, at + MILLI / 2, request, reply));
     }
 
-    /** Acknowledged, and told by both watches. */
+    /**
+ * A put that is acknowledged, and delivered by both watches.
+ */
     public Story put(long revision, String key, String value) {
         return asked(Request.put(key, value, 0), Reply.at(revision, true, List.of()))
                 .watched(revision, key, value, 0);

@@ -1,4 +1,6 @@
-/** Histories that no cluster has made. */
+/**
+ * Synthetic histories.
+ */
 @NullMarked
 package turtlelab.judge.stage;
 

@@ -17,32 +17,36 @@ import turtlelab.join.cluster.KeySpace;
 import turtlelab.join.cluster.Picture;
 import turtlelab.join.cluster.Probe;
 
-/** An automatic cluster as its keys and members show it. Failures are the user's to read. */
+/**
+ * A client for the keys and members of an automatic cluster. Its errors are user-facing.
+ */
 public final class AutoCluster {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 
     private final Cluster cluster;
     private final KeySpace keys;
 
-    /** A cluster behind some client URLs. */
+    /**
+ * Connects through these client URLs.
+ */
     public AutoCluster(List<String> clientUrls) {
         cluster = new Cluster(clientUrls, LIMIT);
         keys = new KeySpace(cluster);
     }
 
     /**
-     * What is to be seen at one moment.
-     *
-     * @param thought what the leader makes of it; empty when no host has ever led
-     */
+ * The cluster's state at one moment.
+ * @param thought the leader's current decision; empty if no host has ever led
+ */
     public record Sight(
             Board board, Picture picture, List<HostRow> hosts, Optional<Entry> thought) {
-        /** Why nothing will happen here; empty where hosts have volunteered. */
+        /**
+ * A warning that this is not an automatic cluster; empty if hosts have volunteered.
+ */
         public Optional<String> strangeness() {
             return hosts.isEmpty()
                     ? Optional.of(
-                            "no host has ever volunteered here, so nobody comes or goes by itself:"
-                                    + " start hosts with `turtled --hostname NAME`")
+                            "no host has ever volunteered here, so membership is not automatic: start hosts with `turtled --hostname NAME`")
                     : Optional.empty();
         }
     }
@@ -77,7 +81,9 @@ public final class AutoCluster {
         return all.subList(Math.max(0, all.size() - most), all.size());
     }
 
-    /** Asks for so many members, in the key that mgmt's users know. */
+    /**
+ * Sets the desired number of members, in the key that mgmt uses.
+ */
     public void size(int size) throws InterruptedException {
         put(AutoKeys.SIZE_2016, "" + size);
     }
@@ -90,12 +96,16 @@ public final class AutoCluster {
         delete(AutoKeys.PAUSED);
     }
 
-    /** The host shall be no member, until it is told otherwise. */
+    /**
+ * Bars the host from membership until it is allowed to volunteer again.
+ */
     public void revoke(String host) throws InterruptedException {
         put(AutoKeys.REVOKED + host, "");
     }
 
-    /** The host may be a member again, whatever it did. */
+    /**
+ * Makes the host eligible again, and clears its penalties.
+ */
     public void volunteer(String host) throws InterruptedException {
         for (var mark : List.of(AutoKeys.REVOKED, AutoKeys.PENALTY, AutoKeys.FLAPS)) {
             delete(mark + host);
@@ -134,7 +144,7 @@ public final class AutoCluster {
         } catch (IOException | ClusterRefused e) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "the cluster does not answer: %s; name a running member with --endpoints"
+                    "the cluster does not respond: %s; name a running member with --endpoints"
                             .formatted(e.getMessage()),
                     e);
         }

@@ -23,8 +23,7 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.lab.room.Supplies;
 
 /**
- * The terminals of the post about automatic clustering in one: hosts on this machine, on the post's
- * own ports, as processes that end with it.
+ * A demo of the blog post about automatic clustering, in one terminal. Its hosts are local child processes on the post's ports, and exit with it.
  */
 public final class Demo implements AutoCloseable {
     private static final int FIRST_PORT = 2379;
@@ -33,10 +32,14 @@ public final class Demo implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(300);
     private static final int LEAVING_SECONDS = 16;
 
-    /** What a turtled has unless it is told otherwise. */
+    /**
+ * The default heap of turtled.
+ */
     private static final String HEAP = "256m";
 
-    /** Where a first host listens by itself. */
+    /**
+ * The default listen address of the first host.
+ */
     private static final String USUAL_ADDRESS = "127.0.0.1";
 
     private final String address;
@@ -47,10 +50,9 @@ public final class Demo implements AutoCloseable {
     private final List<Process> processes = new ArrayList<>();
 
     /**
-     * A demonstration that has not begun.
-     *
-     * @param folder for data and logs, one of each host's name
-     */
+ * Creates the demo without starting it.
+ * @param folder the parent of each host's data directory and log
+ */
     public Demo(String address, Path program, Path folder, Clock time, Consumer<String> tell) {
         this.address = address;
         this.program = program;
@@ -59,7 +61,9 @@ public final class Demo implements AutoCloseable {
         this.tell = tell;
     }
 
-    /** Starts so many hosts, and waits until so many of them are members. */
+    /**
+ * Starts the hosts, and waits until {@code size} of them are members.
+ */
     public void begin(int hosts, int size) throws IOException, InterruptedException {
         prepare(program, tell);
         for (int number = 1; number <= hosts; number++) {
@@ -69,10 +73,9 @@ public final class Demo implements AutoCloseable {
     }
 
     /**
-     * Goes on only where so many hosts can live on this machine, beside whoever else is there.
-     *
-     * @param folder where one for them will be made
-     */
+ * Fails unless this machine has the ports, memory and disk space for the hosts.
+ * @param folder where their directory will be created
+ */
     public static void checkRoom(String address, int hosts, Path folder) {
         var supplies = new Supplies(Engine.TURTLED, HEAP, folder);
         Room.refuse(
@@ -89,10 +92,12 @@ public final class Demo implements AutoCloseable {
                 .map(
                         port ->
                                 new Door("h" + number, address, port)
-                                        .look("play later, or on a seat (--seat N)"));
+                                        .look("try again later, or use a seat (--seat N)"));
     }
 
-    /** Has turtled built, where it runs from its sources: else each host would build it. */
+    /**
+ * Builds turtled once if it runs from source; otherwise each host would build it.
+ */
     public static void prepare(Path program, Consumer<String> tell) throws InterruptedException {
         var building = Programs.building(program);
         if (building.isEmpty()) {
@@ -104,14 +109,18 @@ public final class Demo implements AutoCloseable {
         }
     }
 
-    /** Asks for another size and waits for it. */
+    /**
+ * Sets a new cluster size and waits for it.
+ */
     public void resize(int size, int hosts) throws InterruptedException {
         tell.accept("$ labctl auto size " + size);
         cluster().size(size);
         await(size, hosts);
     }
 
-    /** Where the hosts are clients. */
+    /**
+ * A client that uses all started hosts.
+ */
     public AutoCluster cluster() {
         var urls = new ArrayList<String>();
         for (int number = 1; number <= processes.size(); number++) {
@@ -162,7 +171,7 @@ public final class Demo implements AutoCloseable {
 
     private void await(int size, int hosts) throws InterruptedException {
         var deadline = time.nanos() + LIMIT.toNanos();
-        var last = "nobody answers";
+        var last = "no host responds";
         while (time.nanos() - deadline < 0) {
             checkProcesses();
             try {
@@ -188,7 +197,7 @@ public final class Demo implements AutoCloseable {
             if (!processes.get(number - 1).isAlive()) {
                 throw new LabFailure(
                         LabFailure.Kind.UNAVAILABLE,
-                        "h%d has ended: %s; logs are in %s"
+                        "h%d has exited: %s; logs are in %s"
                                 .formatted(number, lastLine(log(number)), folder));
             }
         }
@@ -202,7 +211,9 @@ public final class Demo implements AutoCloseable {
         }
     }
 
-    /** Ends the hosts, the last one first; no process is left behind. */
+    /**
+ * Stops the hosts in reverse order; no process is left behind.
+ */
     @Override
     public void close() throws InterruptedException {
         for (var process : processes.reversed()) {

@@ -13,15 +13,16 @@ import turtlelab.join.cluster.Picture;
 
 /**
  * A host of an automatic cluster at one moment.
- *
  * @param state client, volunteer, nominated, learner, member, leaving, dead, revoked or penalised
- * @param member its member's identity as etcd prints it; empty when it is none
- * @param flaps how often it failed of late
+ * @param member its member ID as etcd prints it; empty if it is not a member
+ * @param flaps the number of its recent failures
  */
 public record HostRow(
         String name, String state, String member, List<String> peerUrls, String zone, int flaps) {
 
-    /** All hosts that anybody has heard of, by name. */
+    /**
+ * All known hosts, sorted by name.
+ */
     static List<HostRow> of(List<Stored> keys, Picture picture) {
         var board = Board.of(keys);
         var names = new TreeSet<String>();
@@ -76,7 +77,7 @@ public record HostRow(
         if (board.marks().penalised().contains(name)) {
             return "penalised";
         }
-        // Without time to start, a nomination is only one that has not been cleared yet.
+        // A nomination without a starting mark is stale, and not yet cleared.
         if (board.marks().starting().contains(name)) {
             return "nominated";
         }

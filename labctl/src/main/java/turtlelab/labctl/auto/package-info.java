@@ -1,4 +1,6 @@
-/** An automatic cluster from outside: what its keys say, and a demonstration on this machine. */
+/**
+ * A client for automatic clusters, and a local demo.
+ */
 @NullMarked
 package turtlelab.labctl.auto;
 

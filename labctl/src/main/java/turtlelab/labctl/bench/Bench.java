@@ -16,9 +16,7 @@ import turtlelab.labctl.lab.action.SpareLab;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Measures engines side by side. Their labs stand at the same time and are loaded in turn, load by
- * load, round by round (A-B-A-B), so that whatever else the machine does meets both. Every load is
- * first run until it gets no faster ({@link WarmUp}), which does not count.
+ * A benchmark that compares engines. Their labs run at the same time and are loaded alternately (A-B-A-B), so that background noise affects both. Each workload first has an unmeasured {@link WarmUp}.
  */
 public final class Bench {
 
@@ -52,16 +50,15 @@ public final class Bench {
     }
 
     /**
-     * What is to be measured.
-     *
-     * @param only words of which the name of a load must hold one; none for everything
-     * @param rounds how often each load runs on each engine
-     * @param length of each run
-     * @param fill distinct keys that are put before the loads, 0 for none
-     * @param watches idle watches whose memory to measure, 0 for none
-     * @param heap Java heap of each turtled
-     * @param busy other processes that want a processor all the time
-     */
+ * The benchmark settings.
+ * @param only substrings that select workloads by name; empty for all
+ * @param rounds how often each workload runs on each engine
+ * @param length the duration of each run
+ * @param fill the number of distinct keys to put first, 0 for none
+ * @param watches the number of idle watches whose memory to measure, 0 for none
+ * @param heap the Java heap of each turtled
+ * @param busy the number of competing CPU-bound processes
+ */
     public record Plan(
             List<Engine> engines,
             List<String> only,
@@ -78,19 +75,23 @@ public final class Bench {
             only = List.copyOf(only);
         }
 
-        /** Whether something of this name is to be measured. */
+        /**
+ * Whether the measurement of this name is selected.
+ */
         boolean wants(String name) {
             return only.isEmpty() || only.stream().anyMatch(name::contains);
         }
     }
 
-    /** Raises the labs, measures, takes the labs down. */
+    /**
+ * Creates the labs, measures, and removes the labs.
+ */
     public Results run() throws InterruptedException {
         var labs = new LinkedHashMap<Engine, BenchLab>();
         var guard = SpareLab.closedAtCtrlC(progress);
         try (var _ = BusyMachine.with(plan.busy())) {
             for (var engine : plan.engines()) {
-                progress.note("raising three nodes of " + engine);
+                progress.note("starting three nodes of " + engine);
                 labs.put(engine, BenchLab.raise(engine, plan));
             }
             measure(labs);
@@ -112,7 +113,7 @@ public final class Bench {
             int elections = lab.getValue().elections();
             results.add(BenchLab.ELECTIONS, lab.getKey(), Results.Unit.TIMES, elections);
         }
-        for (int round = 1; round <= plan.rounds(); round++) { // last: whoever restarts is cold
+        for (int round = 1; round <= plan.rounds(); round++) { // last: a restarted node is cold
             for (var lab : labs.entrySet()) {
                 disturb(round, lab.getKey(), lab.getValue());
             }

@@ -15,7 +15,9 @@ import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.render.Progress;
 
-/** Three nodes of one engine in a temporary folder, on loopback addresses that no lab has. */
+/**
+ * A temporary three-node lab of one engine, on unused loopback addresses.
+ */
 final class BenchLab implements AutoCloseable {
 
     static final int NODES = 3;
@@ -33,7 +35,9 @@ final class BenchLab implements AutoCloseable {
         this.lab = spare.live().meant(spare.live().lab().withTls(tls));
     }
 
-    /** Raises a lab of this engine. */
+    /**
+ * Creates and starts a lab of this engine.
+ */
     static BenchLab raise(Engine engine, Bench.Plan plan) throws InterruptedException {
         var raised = new BenchLab(SpareLab.open(engine, plan.heap(), NODES), plan.tls());
         raised.up();
@@ -43,9 +47,9 @@ final class BenchLab implements AutoCloseable {
     private void up() throws InterruptedException {
         try {
             if (lab.lab().tls()) {
-                lab.authority().found(); // or the first engine would pay for loading what makes it
+                lab.authority().found(); // keeps class loading out of the first timing
             }
-            lab.prepare(_ -> {}); // a build is no part of a start
+            lab.prepare(_ -> {}); // build time is not startup time
             long begin = lab.time().nanos();
             new Up(lab, Progress.silent(), START_LIMIT).run();
             startMillis = (lab.time().nanos() - begin) / 1e6;
@@ -61,7 +65,9 @@ final class BenchLab implements AutoCloseable {
         return lab;
     }
 
-    /** The node that leads now. */
+    /**
+ * The current leader.
+ */
     NodeSpec leader() throws InterruptedException {
         return leading().node();
     }
@@ -76,7 +82,9 @@ final class BenchLab implements AutoCloseable {
                                         "no leader among " + lab.lab().names()));
     }
 
-    /** All client URLs, the leader's first: every engine meets its clients in the same order. */
+    /**
+ * All client URLs, the leader's first, so that clients are spread alike for every engine.
+ */
     Targets targets() throws InterruptedException {
         var leader = leader();
         var others = lab.lab().nodes().stream().filter(node -> !node.equals(leader));
@@ -84,17 +92,23 @@ final class BenchLab implements AutoCloseable {
         return new Targets(urls.toList(), lab.tls(Bearer.ROOT));
     }
 
-    /** How long it took from nothing to a healthy cluster. */
+    /**
+ * The time from launch to a healthy cluster.
+ */
     double startMillis() {
         return startMillis;
     }
 
-    /** The processor time that one node took until then. */
+    /**
+ * The CPU time per node until the cluster was healthy.
+ */
     double startCpuMillis() {
         return startCpuMillis;
     }
 
-    /** How many there were since the cluster was first healthy. */
+    /**
+ * The number of elections since the cluster was first healthy.
+ */
     int elections() throws InterruptedException {
         return Math.toIntExact(term() - firstTerm);
     }
@@ -103,7 +117,9 @@ final class BenchLab implements AutoCloseable {
         return leading().status().orElseThrow().term();
     }
 
-    /** The processor time that all nodes have taken so far. */
+    /**
+ * The total CPU time of all nodes so far.
+ */
     double cpuMillis() {
         return lab.lab().nodes().stream()
                 .flatMap(node -> lab.process(node).stream())
@@ -113,7 +129,9 @@ final class BenchLab implements AutoCloseable {
                 .sum();
     }
 
-    /** The largest memory that one of the nodes holds. */
+    /**
+ * The largest resident memory of any node.
+ */
     long residentBytes() {
         return lab.lab().nodes().stream()
                 .map(lab::process)

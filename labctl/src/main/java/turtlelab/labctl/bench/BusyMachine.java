@@ -6,12 +6,18 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.drivers.api.Tools;
 
-/** Other people's work: processes that take all the processor time they get. */
+/**
+ * A set of CPU-bound processes that simulate a busy machine.
+ */
 record BusyMachine(List<Process> processes) implements AutoCloseable {
-    /** Ends by itself when labctl is killed. */
+    /**
+ * Exits by itself when labctl is killed.
+ */
     private static final String SPIN = "while kill -0 $PPID; do :; done";
 
-    /** With so many of them, until it is closed. */
+    /**
+ * Starts the processes, which run until this is closed.
+ */
     static BusyMachine with(int count) {
         var busy = new BusyMachine(new ArrayList<>());
         try {
@@ -25,7 +31,9 @@ record BusyMachine(List<Process> processes) implements AutoCloseable {
         }
     }
 
-    /** Linux may share its time by session: in ours they would slow the clients, not the nodes. */
+    /**
+ * Linux may share CPU time by session: in ours they would slow the clients, not the nodes.
+ */
     private static List<String> words() {
         var words = List.of("setsid", "/bin/sh", "-c", SPIN);
         return Tools.lacking(System.getenv(), "setsid").isEmpty()

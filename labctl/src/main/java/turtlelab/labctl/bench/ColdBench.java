@@ -7,8 +7,7 @@ import turtlelab.labctl.lab.action.SpareLab;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Measures the first minute of a cluster, which is when a lab is used. Only one cluster stands at a
- * time, since a young one takes processor time even while nobody asks it.
+ * A benchmark of a cluster's first minute, which is when a lab is used. Only one cluster runs at a time, since a newly started one uses CPU even when idle.
  */
 public final class ColdBench {
     private static final Results.Unit MILLIS = Results.Unit.MILLISECONDS;
@@ -29,7 +28,9 @@ public final class ColdBench {
         }
     }
 
-    /** Raises a fresh lab for each round, course and engine, and takes each down again. */
+    /**
+ * Creates and removes a fresh lab for each round, schedule and engine.
+ */
     public Results run() throws InterruptedException {
         try (var _ = SpareLab.closedAtCtrlC(progress)) {
             warmClients();
@@ -42,7 +43,9 @@ public final class ColdBench {
         return results;
     }
 
-    /** Else the first engine would pay for the youth of this very program. */
+    /**
+ * Otherwise labctl's own warm-up would count against the first engine.
+ */
     private void warmClients() throws InterruptedException {
         var works = courses.stream().flatMap(it -> it.legs().stream()).map(Course.Leg::work);
         try (var lab = BenchLab.raise(plan.engines().getLast(), plan)) {

@@ -7,12 +7,16 @@ import turtlelab.labctl.bench.work.Asking;
 import turtlelab.labctl.bench.work.Load;
 import turtlelab.labctl.bench.work.Work;
 
-/** What one fresh cluster is put through, from its first second on. */
+/**
+ * A sequence of workloads for one fresh cluster, from its first second on.
+ */
 record Course(List<Leg> legs) {
     private static final Work PUT = new Asking(Load.Put.of(64));
     private static final Leg FIRST = new Leg(PUT, 0, 10);
 
-    /** A minute of writes; and what follows the first writes. */
+    /**
+ * A minute of writes; and reads and transactions after the first writes.
+ */
     static final List<Course> ALL =
             List.of(
                     new Course(List.of(FIRST, new Leg(PUT, 10, 30), new Leg(PUT, 30, 60))),
@@ -22,7 +26,9 @@ record Course(List<Leg> legs) {
                                     new Leg(new Asking(new Load.Range(64, false)), 10, 15),
                                     new Leg(new Asking(new Load.Txn(64)), 15, 20))));
 
-    /** One load, between two seconds of a cluster's life. */
+    /**
+ * One workload and its time span, in seconds since the cluster started.
+ */
     record Leg(Work work, int from, int to) {
         String name() {
             return "%d-%d s: %s".formatted(from, to, work.name());
@@ -33,7 +39,9 @@ record Course(List<Leg> legs) {
         }
     }
 
-    /** The courses as far as their last leg of a wanted name: the legs before it make its age. */
+    /**
+ * The schedules up to their last selected phase; earlier phases stay, as they age the cluster.
+ */
     static List<Course> asFarAs(Predicate<String> wanted) {
         var cut =
                 ALL.stream()

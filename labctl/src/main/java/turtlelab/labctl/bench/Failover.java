@@ -14,8 +14,7 @@ import turtlelab.labctl.lab.action.Start;
 import turtlelab.labctl.render.Progress;
 
 /**
- * For how long nothing is acknowledged after kill -9 of the leader. Eight clients write to the two
- * nodes that survive; each gives a call up after 300 ms and tries again.
+ * A benchmark of the write outage after kill -9 of the leader. Eight clients write to the two surviving nodes; each call times out after 300 ms and is retried.
  */
 record Failover(BenchLab lab) {
 

@@ -5,8 +5,7 @@ import turtlelab.labctl.bench.work.Connections;
 import turtlelab.labctl.bench.work.WatchStreams;
 
 /**
- * By how much the memory of the leader grows when so many watches of a key are open on it, a
- * thousand on each stream, and nothing happens.
+ * A benchmark of the leader's memory growth with idle watches of one key, a thousand per stream.
  */
 record IdleWatches(BenchLab lab) {
 

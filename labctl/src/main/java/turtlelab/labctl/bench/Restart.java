@@ -5,7 +5,9 @@ import turtlelab.labctl.lab.action.Start;
 import turtlelab.labctl.lab.action.Stop;
 import turtlelab.labctl.render.Progress;
 
-/** How long all three nodes take from launch to healthy, with the data that is there. */
+/**
+ * A benchmark of the time that all three nodes take from launch to healthy, with existing data.
+ */
 record Restart(BenchLab lab) {
 
     private static final Duration LIMIT = Duration.ofMinutes(2);

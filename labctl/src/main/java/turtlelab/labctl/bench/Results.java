@@ -14,16 +14,22 @@ import turtlelab.labctl.bench.work.Measured;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.render.Table;
 
-/** All that was measured; shown as medians over the rounds. */
+/**
+ * The measurements of a benchmark, shown as medians over the rounds.
+ */
 public final class Results {
 
-    /** What a figure counts. */
+    /**
+ * The unit of a measurement.
+ */
     enum Unit {
         PER_SECOND("/s"),
         MILLISECONDS("ms"),
         MEGABYTES("MB"),
 
-        /** Of what should never happen: a median would hide it, so all rounds are added. */
+        /**
+ * A count of unwanted events, summed over all rounds since a median would hide them.
+ */
         TIMES("in all");
 
         private final String sign;
@@ -52,7 +58,9 @@ public final class Results {
                 .add(measured);
     }
 
-    /** A line for each thing measured on each engine; the ratio is to the last engine. */
+    /**
+ * A row per measurement and engine; the ratio is to the last engine.
+ */
     public List<String> table(int width) {
         var table =
                 new Table(
@@ -94,7 +102,9 @@ public final class Results {
         return median(runs, Measured::perSecond) / median(base, Measured::perSecond);
     }
 
-    /** The same as one JSON array, with the figure of each round. */
+    /**
+ * The results as a JSON array, with the value of each round.
+ */
     public String json() {
         var array = JsonNodeFactory.instance.arrayNode();
         rows.forEach(

@@ -5,8 +5,7 @@ import turtlelab.labctl.bench.work.Targets;
 import turtlelab.labctl.bench.work.Work;
 
 /**
- * What happens before a load counts: it is run until it gets no faster, since a program that has
- * just started is slow, and differently long so for each engine.
+ * A warm-up that runs a workload until throughput stops rising, since engines need different times to reach a steady state.
  */
 final class WarmUp {
 

@@ -1,4 +1,6 @@
-/** Measures engines side by side, in labs of its own that it throws away. */
+/**
+ * Benchmarks that compare engines in temporary labs.
+ */
 @NullMarked
 package turtlelab.labctl.bench;
 

@@ -22,13 +22,17 @@ import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.join.tls.UnusableFile;
 
-/** A lab's authority and all that it has issued, in one folder that only its owner can read. */
+/**
+ * A lab's certificate authority and the certificates it issued, in a folder that only its owner can read.
+ */
 public final class Authority {
     public static final Duration USUAL_LIFE = Duration.ofDays(365);
     private static final Duration OWN_LIFE = Duration.ofDays(3653);
     private static final String SERIALS = ".serials";
 
-    /** The authority itself. */
+    /**
+ * The subject of the CA itself.
+ */
     public static final Bearer SELF = new Bearer("ca", "Turtle Lab CA", List.of());
 
     private final Path folder;
@@ -58,7 +62,9 @@ public final class Authority {
         return Files.exists(certificate(SELF));
     }
 
-    /** What a client is given. */
+    /**
+ * The TLS files for a client.
+ */
     public TlsFiles files(Bearer bearer) {
         return new TlsFiles(
                 certificate(bearer).toString(),
@@ -66,12 +72,16 @@ public final class Authority {
                 certificate(SELF).toString());
     }
 
-    /** The same, read. */
+    /**
+ * The loaded TLS credentials for a client.
+ */
     public synchronized Tls tls(Bearer bearer) {
         return known.computeIfAbsent(bearer, it -> files(it).read());
     }
 
-    /** Makes the authority and labctl's own certificates, as far as they are missing. */
+    /**
+ * Creates the CA and labctl's own certificates if they are missing.
+ */
     public synchronized void found() {
         if (!exists()) {
             newAuthority().write(certificate(SELF), key(SELF));
@@ -82,7 +92,9 @@ public final class Authority {
         clients().forEach(it -> provide(it, USUAL_LIFE));
     }
 
-    /** Those of labctl, and all users'. */
+    /**
+ * The subjects of labctl's and all users' client certificates.
+ */
     public List<Bearer> clients() {
         try (var files = Files.list(folder)) {
             var users =
@@ -99,7 +111,9 @@ public final class Authority {
         }
     }
 
-    /** Issues one unless he has one. */
+    /**
+ * Issues a certificate unless the subject has one.
+ */
     public synchronized void provide(Bearer bearer, Duration life) {
         if (Files.notExists(certificate(bearer))) {
             renew(bearer, life);
@@ -107,13 +121,15 @@ public final class Authority {
     }
 
     /**
-     * A new certificate. The key stays unless it was revoked, so that only one file has to change.
-     */
+ * Issues a new certificate. The key is reused unless revoked, so that only one file changes.
+ */
     public synchronized void renew(Bearer bearer, Duration life) {
         issue(bearer, mint(), order(bearer, bearer.hosts(), life));
     }
 
-    /** A new one that is wrong. */
+    /**
+ * Issues a deliberately invalid certificate.
+ */
     public synchronized void spoil(Bearer bearer, Flaw flaw) {
         var hosts = flaw == Flaw.OTHER_HOST ? List.of("192.0.2.1") : bearer.hosts();
         var life = flaw == Flaw.EXPIRED ? Duration.ofHours(-1) : USUAL_LIFE;
@@ -123,7 +139,9 @@ public final class Authority {
                 order(bearer, hosts, life));
     }
 
-    /** All that he was ever given. */
+    /**
+ * Revokes every certificate ever issued to the subject.
+ */
     public synchronized void revoke(Bearer bearer) {
         var all = new TreeSet<>(Pem.revoked(revocations()));
         serials(bearer).lines().map(it -> new BigInteger(it, 16)).forEach(all::add);
@@ -153,7 +171,7 @@ public final class Authority {
             return hasRevoked(bearer)
                     ? Mint.newKeys()
                     : Papers.read(certificate(bearer), key(bearer)).keys();
-        } catch (UnusableFile _) { // he has none, or none worth keeping
+        } catch (UnusableFile _) { // missing or unusable
             return Mint.newKeys();
         }
     }

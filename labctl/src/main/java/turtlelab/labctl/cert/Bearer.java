@@ -4,14 +4,15 @@ import java.util.List;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * Somebody who has a certificate of the lab.
- *
- * @param name of its files
+ * The subject of a lab certificate.
+ * @param name the base name of its files
  * @param commonName may be empty
- * @param hosts that it is for; none for a client
+ * @param hosts its subject alternative names; none for a client
  */
 public record Bearer(String name, String commonName, List<String> hosts) {
-    /** What peers must be called. It has a blank, which no user's name has here. */
+    /**
+ * The CN required of peers. It contains a space, so it cannot be a user name.
+ */
     static final String MEMBER = "lab member";
 
     static final String CLIENT = "client-";
@@ -22,7 +23,9 @@ public record Bearer(String name, String commonName, List<String> hosts) {
     /** For the JSON gateway, which refuses common names while authentication is on. */
     public static final Bearer NAMELESS = new Bearer("nameless", "", List.of());
 
-    /** For labctl's questions to the peers' port. */
+    /**
+ * For labctl's requests to the peer port.
+ */
     public static final Bearer VISITOR = new Bearer("visitor", MEMBER, List.of());
 
     public static Bearer user(String name) {
@@ -34,7 +37,9 @@ public record Bearer(String name, String commonName, List<String> hosts) {
         return new Bearer(CLIENT + name, name, List.of());
     }
 
-    /** By its name, or by that of its node or its user. */
+    /**
+ * Whether the argument is its name, or that of its node or user.
+ */
     public boolean isMeantBy(String word) {
         return List.of(word, CLIENT + word, word + "-server", word + "-peer").contains(name);
     }

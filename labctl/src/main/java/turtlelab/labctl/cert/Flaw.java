@@ -2,7 +2,9 @@ package turtlelab.labctl.cert;
 
 import java.util.Locale;
 
-/** What can be wrong with a certificate on purpose. */
+/**
+ * A way to make a certificate invalid on purpose.
+ */
 public enum Flaw {
     EXPIRED,
     OTHER_HOST,

@@ -12,15 +12,16 @@ import turtlelab.join.tls.Pem;
 import turtlelab.join.tls.UnusableFile;
 
 /**
- * How a certificate stands.
- *
- * @param holder empty when it cannot be read
- * @param flaw a phrase; empty when it is good
+ * The result of validating a certificate.
+ * @param holder empty if the certificate is unreadable
+ * @param flaw a phrase; empty if the certificate is valid
  */
 public record Inspection(Bearer bearer, Optional<Holder> holder, String flaw) {
     public static final String REVOKED = "revoked";
 
-    /** As it is in the authority's own folder. */
+    /**
+ * Validates the copy in the CA's own folder.
+ */
     public static Inspection of(Authority authority, Bearer bearer) {
         return of(
                 authority,

@@ -26,9 +26,8 @@ public record NodePapers(Authority authority, Driver driver, NodeSpec node) {
     private static final int CLIENT_PORT = 2379;
 
     /**
-     * The folder is closed before a key is in it. On a machine the daemon has an account of its
-     * own.
-     */
+ * Restricts the folder before a key is written. On a machine the daemon has its own account.
+ */
     private static final String MAKE = "umask 077 && mkdir -p \"$0\" && chmod 700 \"$0\"";
 
     private static final String CLOSE =
@@ -65,7 +64,9 @@ public record NodePapers(Authority authority, Driver driver, NodeSpec node) {
         return driver.place(node).address();
     }
 
-    /** A machine in a cloud has another address for us, once it is there. */
+    /**
+ * The address that labctl connects to, which differs for a cloud machine once it exists.
+ */
     private Optional<String> reached() {
         try {
             return Optional.of(driver.reach(node, CLIENT_PORT).replaceFirst(":\\d+$", ""));
@@ -74,7 +75,9 @@ public record NodePapers(Authority authority, Driver driver, NodeSpec node) {
         }
     }
 
-    /** Where relayed peers seem to call from, which their certificates must name. Sends nothing. */
+    /**
+ * The source address of relayed peers, which their certificates must name. Sends no packet.
+ */
     private Optional<String> relay() {
         if (!driver.capabilities().contains(Capability.RELAY)) {
             return Optional.empty();
@@ -82,12 +85,14 @@ public record NodePapers(Authority authority, Driver driver, NodeSpec node) {
         try (var socket = new DatagramSocket()) {
             socket.connect(new InetSocketAddress(address(), CLIENT_PORT));
             return Optional.of(socket.getLocalAddress().getHostAddress());
-        } catch (IOException _) { // its network is not made yet
+        } catch (IOException _) { // its network does not exist yet
             return Optional.empty();
         }
     }
 
-    /** Gives a node whose place is made all that it needs; returns the settings that name it. */
+    /**
+ * Installs the TLS files on a created node, and returns the settings that refer to them.
+ */
     public Map<String, String> fit() {
         authority.found();
         for (var bearer : bearers()) {
@@ -116,9 +121,8 @@ public record NodePapers(Authority authority, Driver driver, NodeSpec node) {
     }
 
     /**
-     * Brings its copies up to date, each at one moment; a daemon takes them for its next
-     * connection.
-     */
+ * Updates each of the node's copies atomically; the daemon uses them for its next connection.
+ */
     public void deliver() {
         var files =
                 new ArrayList<>(
@@ -131,7 +135,9 @@ public record NodePapers(Authority authority, Driver driver, NodeSpec node) {
         shell.expect(Command.of("/bin/sh", "-c", CLOSE, folder().toString()));
     }
 
-    /** What the node really has. */
+    /**
+ * Validates the copies on the node.
+ */
     public List<Inspection> inspect() {
         return bearers().stream()
                 .map(it -> Inspection.of(authority, it, Optional.of(address()), () -> held(it)))

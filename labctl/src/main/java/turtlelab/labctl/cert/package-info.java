@@ -1,4 +1,6 @@
-/** A lab's own authority, its certificates, and their way to the nodes. */
+/**
+ * A lab's CA, its certificates, and their distribution to the nodes.
+ */
 @NullMarked
 package turtlelab.labctl.cert;
 

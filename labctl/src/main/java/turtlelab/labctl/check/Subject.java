@@ -19,10 +19,9 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The cluster that is checked.
- *
- * @param urls of its members, by the names that people read
- * @param lab whose faults are played and noted; empty for a cluster of the user's own
+ * The cluster to check.
+ * @param urls the members' URLs by display name
+ * @param lab the lab whose faults are injected and recorded; empty for an external cluster
  */
 public record Subject(
         String title, SequencedMap<String, URI> urls, Optional<LiveLab> lab, Tls tls) {
@@ -70,10 +69,8 @@ public record Subject(
     }
 
     /**
-     * How soon after healing it has to write: two election timeouts. Without pre-vote, which etcd
-     * 3.4 has only when told, a member that comes back deposes the leader, and may do so several
-     * times.
-     */
+ * The recovery time limit: two election timeouts. It is longer without pre-vote (off by default in etcd 3.4), since a returning member then deposes the leader, possibly several times.
+ */
     public Duration recovery() {
         boolean preVotes =
                 lab.filter(it -> it.lab().engine() == Engine.TURTLED).isPresent()
@@ -86,7 +83,9 @@ public record Subject(
         return Duration.ofMillis(election * (preVotes ? 2 : 8));
     }
 
-    /** Of each node of the lab. */
+    /**
+ * The value of a setting on each node of the lab.
+ */
     private Stream<String> setting(String name, String usual) {
         return lab.stream()
                 .map(LiveLab::lab)
@@ -95,7 +94,9 @@ public record Subject(
                 .map(it -> it.getOrDefault(name, usual));
     }
 
-    /** Connections under this prefix; a sin is committed before the first member. */
+    /**
+ * Creates clients for this key prefix; an anomaly is injected into the first.
+ */
     public List<Member> connect(String prefix, Optional<Sin> sin) {
         var patience =
                 lab.map(it -> it.driver().patience().dividedBy(2)).orElse(Duration.ofSeconds(1));

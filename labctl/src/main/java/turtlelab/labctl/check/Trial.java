@@ -13,7 +13,9 @@ import turtlelab.labctl.script.Crier;
 import turtlelab.labctl.script.Player;
 import turtlelab.labctl.script.Script;
 
-/** The time in which a recording runs: plays the faults, notes them, and tells how far it is. */
+/**
+ * The main loop of a recording: it runs the fault script, records the faults and reports progress.
+ */
 public final class Trial {
 
     private static final Duration GLANCE = Duration.ofMillis(100);
@@ -33,7 +35,9 @@ public final class Trial {
         report = Deadline.in(BETWEEN_REPORTS, time);
     }
 
-    /** Plays a script, and goes on after its healing for long enough to see whether writes do. */
+    /**
+ * Runs a script, and continues after healing for long enough to see whether writes resume.
+ */
     public void play(LiveLab lab, Script script, Terms terms) throws InterruptedException {
         var end = Deadline.in(terms.length().orElse(Player.WHOLE), time);
         try (var _ = new Crier(lab, this::note)) {
@@ -42,8 +46,8 @@ public final class Trial {
                     new Player(lab, this::look).play(script, terms.force(), end);
                 } catch (
                         LabFailure
-                                e) { // what the cluster has answered until then is worth a verdict
-                    told.accept("The script ends here: " + e.getMessage());
+                                e) { // the history so far is still worth checking
+                    told.accept("The script was aborted: " + e.getMessage());
                     recording.brokenOff(String.valueOf(e.getMessage()));
                     return;
                 }
@@ -56,11 +60,10 @@ public final class Trial {
     }
 
     /**
-     * How a script is played.
-     *
-     * @param length empty for as long as it takes
-     * @param force whether its faults may take the quorum
-     */
+ * The options for running a script.
+ * @param length empty to run it to its end
+ * @param force whether its faults may cause quorum loss
+ */
     public record Terms(Optional<Duration> length, Duration recovery, boolean force) {}
 
     public void goOnFor(Duration length) throws InterruptedException {

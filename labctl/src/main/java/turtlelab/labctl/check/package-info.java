@@ -1,4 +1,6 @@
-/** Puts a lab, or any cluster, under load and faults for the judge. */
+/**
+ * Runs workloads and faults against a lab or any cluster, for the consistency checker.
+ */
 @NullMarked
 package turtlelab.labctl.check;
 

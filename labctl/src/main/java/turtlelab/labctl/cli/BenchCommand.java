@@ -20,12 +20,9 @@ import turtlelab.labctl.lab.Engine;
 /** {@code labctl bench}. */
 @Command(
         name = "bench",
-        header = "Measure engines side by side, in labs of its own.",
+        header = "Benchmark engines side by side in temporary labs.",
         description =
-                "Raises three nodes of each engine in a temporary folder, on loopback addresses"
-                    + " that nobody has, runs the same clients against them in turn, kills leaders,"
-                    + " restarts, prints medians and ratios, and removes everything. Your lab is"
-                    + " not touched, but take it down for honest figures.",
+                "Starts three nodes of each engine in a temporary folder on unused loopback addresses, runs the same clients against them in turn, kills leaders, restarts, prints medians and ratios, and removes everything. Your lab is not touched, but stop it for accurate results.",
         footer = {
             "%nExamples:",
             "  labctl bench",
@@ -38,7 +35,9 @@ final class BenchCommand implements Callable<Integer> {
 
     private static final int MOST_BUSY = 64;
 
-    /** Held here, since a logger that nobody holds forgets its level. */
+    /**
+ * A strong reference: an unreferenced logger loses its level.
+ */
     private static final Logger GRPC = Logger.getLogger("io.grpc");
 
     @Option(
@@ -46,15 +45,14 @@ final class BenchCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "NAME",
             defaultValue = "turtled,etcd",
-            description = "What to measure; ratios are to the last (${DEFAULT-VALUE}).")
+            description = "Engines to measure; ratios are to the last (${DEFAULT-VALUE}).")
     private List<Engine> engines = List.of();
 
     @Option(
             names = "--only",
-            paramLabel = "WORDS",
+            paramLabel = "TEXT",
             description =
-                    "Measure only what has these words in its name, such as put, 'range, 64',"
-                            + " failover or restart. May be repeated.")
+                    "Run only benchmarks whose name contains this text, such as put, 'range, 64', failover or restart. May be repeated.")
     private List<String> only = List.of();
 
     @Option(
@@ -68,21 +66,21 @@ final class BenchCommand implements Callable<Integer> {
             names = "--seconds",
             paramLabel = "N",
             defaultValue = "3",
-            description = "How long each load runs, but for --cold (${DEFAULT-VALUE}).")
+            description = "How long each load runs, except with --cold (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Option(
             names = "--fill",
             paramLabel = "KEYS",
             defaultValue = "0",
-            description = "Put so many keys first, such as 100000, 200k or 1M.")
+            description = "Put this many keys first, such as 100000, 200k or 1M.")
     private String fill = "0";
 
     @Option(
             names = "--watches",
             paramLabel = "N",
             defaultValue = "0",
-            description = "Measure the leader's memory for so many idle watches, such as 100000.")
+            description = "Measure the leader's memory with this many idle watches, such as 100000.")
     private int watches;
 
     @Option(
@@ -94,16 +92,16 @@ final class BenchCommand implements Callable<Integer> {
 
     @Option(
             names = "--cold",
-            description = "Measure the first minute of fresh clusters, and their processor time.")
+            description = "Measure the first minute of fresh clusters, and their CPU time.")
     private boolean cold;
 
     @Option(
             names = "--busy",
             paramLabel = "N",
-            description = "Keep so many other processes busy meanwhile, up to 64.")
+            description = "Run this many CPU-bound processes meanwhile, up to 64.")
     private int busy;
 
-    @Option(names = "--tls", description = "With certificates on all ports of all engines.")
+    @Option(names = "--tls", description = "Use mutual TLS on all ports of all engines.")
     private boolean tls;
 
     @Option(names = "--json", description = "Print JSON.")

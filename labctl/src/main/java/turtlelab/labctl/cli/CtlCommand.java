@@ -25,27 +25,24 @@ import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.lab.Ports;
 
 /**
- * Stands for {@code labctl ctl} in the help; {@link Labctl} hands its words on unread. Unless
- * somebody says where, it speaks to the lab that is raised here.
+ * The help entry and defaults of {@code labctl ctl}; {@link Labctl} passes its arguments on unparsed. Without explicit endpoints it connects to the current lab.
  */
 @Command(
         name = CtlCommand.NAME,
-        header = "Speak etcdctl's language to the lab: `labctl ctl member list`.",
+        header = "Run etcdctl commands on the lab: `labctl ctl member list`.",
         description = {
-            "Without --endpoints and ETCDCTL_ENDPOINTS to the lab that is raised here.",
-            "In a secured lab it shows the certificate of root, unless another is named.",
-            "A seat is stronger than ETCDCTL_ENDPOINTS.",
-            "While `labctl time` slows the lab it waits longer.",
-            "`member add` asks the quorum guard first, since a new voter counts before it runs: it"
-                    + " exits with 2 (with 1 in v2's form) when the newcomer could cost the quorum."
-                    + " --force adds it all the same, as bin/etcdctl always does."
+            "Without --endpoints or ETCDCTL_ENDPOINTS it connects to the current lab.",
+            "In a TLS lab it presents root's certificate, unless another is given.",
+            "A seat overrides ETCDCTL_ENDPOINTS.",
+            "Timeouts are longer while `labctl time` slows the lab.",
+            "`member add` consults the quorum guard first, since a new voter counts before it runs: it exits with 2 (1 for the v2 command) if the new member could cause quorum loss. --force adds it anyway, as bin/etcdctl always does."
         },
         footer = {
             "%nExamples:",
             "  labctl ctl cluster-health",
             "  labctl ctl member list",
             "  labctl ctl member add n4 --peer-urls=http://127.0.0.5:2380 --learner",
-            "  labctl ctl --help               what it can do"
+            "  labctl ctl --help               list its commands"
         })
 final class CtlCommand {
 
@@ -57,7 +54,9 @@ final class CtlCommand {
     private static final String PLACE =
             "(--?(endpoints?|peers|discovery-srv)|-C|-D|-d)(=.*)?|-[dDC].+";
 
-    /** By the lab's clock: longer than a node takes to give up. */
+    /**
+ * In lab time; longer than a node's own request timeout.
+ */
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
     /** An emulated node takes seconds for the first request of each kind. */
@@ -65,11 +64,13 @@ final class CtlCommand {
 
     private static final Duration PATIENCE_BY_HAND = Duration.ofHours(1);
     private static final String STANDS =
-            "labctl: time stands; what needs other turtles waits for `labctl time go`";
+            "labctl: time is paused; requests that need other nodes wait for `labctl time deliver`";
 
     private CtlCommand() {}
 
-    /** The variables, with the lab's endpoints when there is a lab and no word of others. */
+    /**
+ * The environment, with the lab's endpoints if there is a lab and no others are given.
+ */
     static Map<String, String> environment(Session session, List<String> words) {
         var given = new HashMap<>(session.environment());
         if (session.seat().isPresent()) {
@@ -87,9 +88,8 @@ final class CtlCommand {
     }
 
     /**
-     * With the guard; and in a secured lab, unless another cluster is meant, as root by
-     * certificate.
-     */
+ * Adds the quorum guard and, if the target is a TLS lab, root's client certificate.
+ */
     static Setting inLab(Setting setting, Session session, List<String> words) {
         Supplier<Optional<LiveLab>> meant =
                 () -> LabOptions.ifRaisedIn(session).filter(lab -> isNamed(lab, setting, words));
@@ -124,7 +124,7 @@ final class CtlCommand {
         if (pace != Pace.HAND) {
             return setting.waiting(pace.stretch(PATIENCE));
         }
-        if (!lab.lab().tls()) { // where no message is held
+        if (!lab.lab().tls()) { // with TLS no message is held
             setting.streams().err().println(STANDS);
         }
         return setting.waiting(PATIENCE_BY_HAND);
@@ -134,7 +134,9 @@ final class CtlCommand {
         return LabFolder.beside(session.labFile(), session.seat());
     }
 
-    /** What stands behind {@code --} is for somebody else. */
+    /**
+ * Arguments after {@code --} belong to another program.
+ */
     private static Stream<String> flags(List<String> words) {
         return words.stream().takeWhile(it -> !it.equals("--"));
     }

@@ -31,16 +31,18 @@ import turtlelab.labctl.render.OwnName;
 import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.render.TextWriter;
 
-/** The lab's hand. The same program in etcdctl's clothes is {@link EtcdctlMain}. */
+/**
+ * The entry point of labctl. When launched as etcdctl it delegates to {@link EtcdctlMain}.
+ */
 @Command(
         name = "labctl",
         header = {
-            "Raises an etcd cluster, breaks it, heals it and explains it.",
+            "Creates an etcd cluster, breaks it, heals it and explains it.",
             "A turtle is one node of it: it runs turtled, which speaks etcd's API, or etcd."
         },
-        synopsisSubcommandLabel = "VERB",
+        synopsisSubcommandLabel = "COMMAND",
         footer = {
-            "%nBegin with `labctl up`; `labctl help VERB` explains a verb.",
+            "%nBegin with `labctl up`; `labctl help COMMAND` explains a command.",
             "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race,"
                     + " 7 check failed, 8 nothing proved."
         })
@@ -48,11 +50,13 @@ public final class Labctl implements Session.Source, Caller {
 
     private static final String NAME_SERVER = "TURTLE_DNS_SERVER";
     private static final int HELP_WIDTH = 80;
-    private static final int LEAST_WIDTH = 55; // of picocli
+    private static final int LEAST_WIDTH = 55; // picocli's minimum
 
     private final Session session;
 
-    /** Whether the user has given this command, and not another verb. */
+    /**
+ * Whether the user invoked this command directly, not through another command.
+ */
     private final boolean isTyped;
 
     public Labctl(Session session) {
@@ -76,7 +80,9 @@ public final class Labctl implements Session.Source, Caller {
         return String.join(" ", words).matches("(?s)(--seat[= ]\\S+ )?ctl( .*)?");
     }
 
-    /** Names mean what the lab's own name server says, where the environment names one. */
+    /**
+ * Resolves names through the lab's DNS server, if the environment specifies one.
+ */
     private static void useOwnNameServer(String hostPort) {
         try {
             if (!hostPort.isEmpty()) {
@@ -89,10 +95,9 @@ public final class Labctl implements Session.Source, Caller {
     }
 
     /**
-     * From here on whatever is printed names labctl as it was called.
-     *
-     * @param hasData stdout is for what the user has stored, which stays as it is
-     */
+ * Makes all further output name labctl as it was invoked.
+ * @param hasData whether stdout carries user data, which must not be rewritten
+ */
     private static void useOwnName(boolean hasData) {
         var name = ownName();
         System.setErr(name.on(System.err));
@@ -109,7 +114,9 @@ public final class Labctl implements Session.Source, Caller {
         return "etcdctl".equals(System.getProperty("labctl.personality"));
     }
 
-    /** A run on this process's streams and this machine's programs. */
+    /**
+ * A session with this process's streams and this machine's programs.
+ */
     public static Session session(Map<String, String> environment, Path folder) {
         var streams = Streams.ofProcess();
         return new Session(
@@ -181,7 +188,9 @@ public final class Labctl implements Session.Source, Caller {
                 words, CtlCommand.inLab(setting(environment), session, words));
     }
 
-    /** Any verb may have made, changed or removed its lab, also one that fails. */
+    /**
+ * Updates the lab registry after any command, since even a failed one may change its lab.
+ */
     private int runAndEnrol(CommandLine.ParseResult parsed) {
         try {
             return new CommandLine.RunLast().execute(parsed);
@@ -208,7 +217,7 @@ public final class Labctl implements Session.Source, Caller {
 
     CommandLine commandLine(List<Class<?>> verbs) {
         var line = new CommandLine(this);
-        // Only in a CommandLine of its own does a verb get its modelTransformer applied.
+        // A subcommand's modelTransformer is applied only if it has its own CommandLine.
         verbs.forEach(verb -> line.addSubcommand(new CommandLine(verb)));
         var streams = session.streams();
         line.setOut(TextWriter.on(streams.out()));
@@ -254,7 +263,7 @@ public final class Labctl implements Session.Source, Caller {
 
     private int failed(Exception e) {
         if (e instanceof InterruptedException || Thread.currentThread().isInterrupted()) {
-            return ExitCodes.INTERRUPTED; // by Ctrl-C, which has told its line
+            return ExitCodes.INTERRUPTED; // the Ctrl-C handler has printed the message
         }
         var err = session.streams().err();
         var complaint = Complaint.about(e);

@@ -11,10 +11,14 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells whoever typed what labctl does not understand what it would have understood. */
+/**
+ * A formatter of command-line usage errors that suggests the correct usage.
+ */
 record Misused(ParameterException failure) {
 
-    /** Who speaks, what is wrong, and where to read on. */
+    /**
+ * The command name, the error, and a pointer to the help.
+ */
     List<String> lines() {
         var command = failure.getCommandLine().getCommandSpec();
         var name = command.qualifiedName();
@@ -33,11 +37,11 @@ record Misused(ParameterException failure) {
     }
 
     private String other(CommandSpec command) {
-        if (message().startsWith("Unknown subcommand")) { // behind help
+        if (message().startsWith("Unknown subcommand")) { // as the argument of help
             return noVerb(command, failure.getValue());
         }
         return message().equals("Missing required subcommand")
-                ? "a verb is missing: " + String.join(", ", command.subcommands().keySet())
+                ? "a command is missing: " + String.join(", ", command.subcommands().keySet())
                 : message();
     }
 
@@ -47,10 +51,10 @@ record Misused(ParameterException failure) {
 
     private static String noVerb(CommandSpec command, String word) {
         if (word.startsWith("-")) {
-            return "no verb before " + word;
+            return "no command before " + word;
         }
         var meant = OtherWords.nearest(word, command.subcommands().keySet());
-        return "there is no verb '%s'".formatted(word)
+        return "there is no command '%s'".formatted(word)
                 + meant.map(it -> "; did you mean `" + command.qualifiedName() + " " + it + "`?")
                         .orElse("");
     }
@@ -58,14 +62,16 @@ record Misused(ParameterException failure) {
     private static String tooMuch(UnmatchedArgumentException e) {
         var word = e.getUnmatched().getFirst();
         if (!e.isUnknownOption()) {
-            return "'%s' is a word too many".formatted(word);
+            return "unexpected argument '%s'".formatted(word);
         }
         var like = e.getSuggestions().stream().findFirst();
         return "there is no option %s%s"
                 .formatted(word, like.map("; did you mean %s?"::formatted).orElse(""));
     }
 
-    /** An option stands there without the word that belongs to it. */
+    /**
+ * Whether an option was given without its value.
+ */
     private boolean isValueMissing() {
         return message().contains("parameter for option");
     }
@@ -83,7 +89,9 @@ record Misused(ParameterException failure) {
                 : argument.paramLabel();
     }
 
-    /** The first example of the help, without what is said about it. */
+    /**
+ * The first example of the help, without its explanation.
+ */
     private static Optional<String> example(CommandSpec command) {
         return Stream.of(command.usageMessage().footer())
                 .filter(line -> line.startsWith("  labctl "))

@@ -15,7 +15,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.commands.CommandLog;
 import turtlelab.labctl.lesson.Witness;
 
-/** Runs a command, and notes it where a lesson or an incident wants to know. */
+/**
+ * A wrapper that runs a command, and records it if a lesson or an incident needs that.
+ */
 final class Noting {
     private static final String SECRET = "--(user|password|new-user-password|key)|-u";
 
@@ -64,7 +66,9 @@ final class Noting {
                 .map(it -> Files.isDirectory(it) ? it.resolve(LabFile.NAME) : it);
     }
 
-    /** The words without passwords. */
+    /**
+ * The arguments with passwords redacted.
+ */
     static List<String> discreet(List<String> words) {
         var told = new ArrayList<String>();
         for (int i = 0; i < words.size(); i++) {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Words that other programs use for what labctl does, and words that were typed in a hurry. */
+/**
+ * A source of suggestions for mistyped commands, and for command names from other tools.
+ */
 final class OtherWords {
 
     private static final Map<String, String> VERBS =
@@ -31,7 +33,9 @@ final class OtherWords {
 
     private OtherWords() {}
 
-    /** What to type instead of a word that is no verb; empty when nothing comes near. */
+    /**
+ * The command to suggest for an unknown one; empty if none is close.
+ */
     static Optional<String> nearest(String word, Collection<String> verbs) {
         return VERBS.entrySet().stream()
                 .filter(it -> List.of(it.getKey().split(" ", -1)).contains(word))

@@ -11,17 +11,15 @@ import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lab.Seat;
 
 /**
- * A command line with its {@code --seat} taken out. The seat is read first, since it changes the
- * defaults of other options, and counts for {@code labctl ctl}, too.
+ * A command line with {@code --seat} extracted. The seat is parsed first, since it changes the defaults of other options and also applies to {@code labctl ctl}.
  */
 record Seating(Session session, List<String> words) {
     private static final String FLAG = "--seat";
 
     /**
-     * Seats the run as the words say, else as the environment does.
-     *
-     * @throws LabFailure when that is no seat
-     */
+ * Takes the seat from the arguments, or else from the environment.
+ * @throws LabFailure if the seat is invalid
+ */
     static Seating of(Session session, List<String> given) {
         var words = new ArrayList<>(given);
         for (int i = 0; i < ours(given); i++) {
@@ -39,7 +37,9 @@ record Seating(Session session, List<String> words) {
                 : at(session, Seat.VARIABLE + "=", set, words);
     }
 
-    /** How many words are labctl's: not those behind {@code --}, or of a command to run. */
+    /**
+ * The number of labctl's own arguments, excluding those after {@code --} or of a command to run.
+ */
     private static int ours(List<String> words) {
         int plain = 0;
         boolean runs = false;
@@ -68,7 +68,9 @@ record Seating(Session session, List<String> words) {
         return new Seating(session.on(seat), words);
     }
 
-    /** For help and completion. Only a second {@code --seat} gets as far as this. */
+    /**
+ * The option for help and completion. Only a repeated {@code --seat} reaches it.
+ */
     static OptionSpec option() {
         return OptionSpec.builder(FLAG)
                 .paramLabel("N")

@@ -10,7 +10,9 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 
-/** Has snapshots read by the turtled that a lab on this machine would run. */
+/**
+ * An adapter that runs snapshot commands through this machine's turtled.
+ */
 record TurtledSnapshots(Programs programs) implements Snapshots {
 
     private static final Duration LIMIT = Duration.ofHours(1);

@@ -7,8 +7,7 @@ import java.util.Set;
 import picocli.CommandLine;
 
 /**
- * Lets the options that say which lab is meant stand before the verb as well: {@code labctl --lab
- * FILE status} becomes {@code labctl status --lab FILE}. And {@code --version} is a verb too.
+ * A preprocessor that allows lab options before the command: {@code labctl --lab FILE status} becomes {@code labctl status --lab FILE}. It also maps {@code --version} to its command.
  */
 final class VerbFirst {
 
@@ -18,10 +17,9 @@ final class VerbFirst {
     private VerbFirst() {}
 
     /**
-     * The words in the order that the verbs understand.
-     *
-     * @param labctl whose verbs are the first words
-     */
+ * The arguments in the order that the commands expect.
+ * @param labctl the root command
+ */
     static String[] of(CommandLine labctl, String... given) {
         if (given.length == 1 && VERSION.contains(given[0])) {
             return new String[] {VersionCommand.NAME};
@@ -47,7 +45,9 @@ final class VerbFirst {
         return options;
     }
 
-    /** How many words are the verb: {@code dns-cluster create} is one of two. */
+    /**
+ * The number of arguments that name the command: two for {@code dns-cluster create}.
+ */
     private static int verb(CommandLine labctl, List<String> words) {
         var known = labctl.getSubcommands();
         int length = 0;

@@ -43,7 +43,9 @@ import turtlelab.labctl.cli.verb.StopCommand;
 import turtlelab.labctl.cli.verb.UpCommand;
 import turtlelab.labctl.cli.view.ViewCommand;
 
-/** The verbs of labctl. */
+/**
+ * The list of labctl's top-level commands.
+ */
 final class Verbs {
 
     /** In the order of the help. */
@@ -140,9 +142,8 @@ final class Verbs {
     }
 
     /**
-     * Those that a command line needs: usually only the one that it begins with, or asks about.
-     * Reading the options of all verbs takes longer than most commands do.
-     */
+ * The commands that a command line needs: usually only the one that it runs or asks help for. Loading the options of all takes longer than running most commands.
+ */
     static List<Class<?>> neededBy(String... words) {
         if (words.length == 2 && words[0].equals(name(HelpCommand.class))) {
             return alone(words[1]).map(it -> List.<Class<?>>of(it, HelpCommand.class)).orElse(ALL);
@@ -150,7 +151,9 @@ final class Verbs {
         return words.length == 0 ? ALL : alone(words[0]).map(List::<Class<?>>of).orElse(ALL);
     }
 
-    /** The verb of this name, if it works without the others. */
+    /**
+ * The command of this name, if it works without loading the others.
+ */
     private static Optional<Class<?>> alone(String name) {
         return ALL.stream()
                 .filter(verb -> name(verb).equals(name) && !ABOUT_ALL.contains(verb))

@@ -13,7 +13,9 @@ final class VersionCommand implements Runnable {
 
     static final String NAME = "version";
 
-    /** Of classes that are in no jar yet. */
+    /**
+ * The version when not running from a jar.
+ */
     private static final String UNPACKED = "development";
 
     @Mixin private final ThisRun run = new ThisRun();

@@ -1,4 +1,6 @@
-/** The program: its streams, its commands, its exit codes. */
+/**
+ * The labctl command line: entry point, commands and exit codes.
+ */
 @NullMarked
 package turtlelab.labctl.cli;
 

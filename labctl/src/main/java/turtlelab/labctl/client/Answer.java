@@ -2,16 +2,24 @@ package turtlelab.labctl.client;
 
 import java.util.Optional;
 
-/** What came of asking a node: what it said, or why there is nothing. */
+/**
+ * The result of a request to a node: a value, or the reason why there is none.
+ */
 public sealed interface Answer<T> {
 
-    /** The node answered as it should. */
+    /**
+ * A successful response.
+ */
     record Given<T>(T value) implements Answer<T> {}
 
-    /** No answer, or not one that can be used; the reason is a phrase for the user. */
+    /**
+ * No response, or an unusable one; the reason is a phrase for the user.
+ */
     record Missing<T>(String reason) implements Answer<T> {}
 
-    /** What it said, if it did. */
+    /**
+ * The value, if the request succeeded.
+ */
     default Optional<T> found() {
         return switch (this) {
             case Given<T>(var value) -> Optional.of(value);

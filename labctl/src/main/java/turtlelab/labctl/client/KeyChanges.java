@@ -22,7 +22,9 @@ public final class KeyChanges implements AutoCloseable {
     /** One change; the value is empty when the key was deleted. */
     public record Change(long revision, String key, Optional<String> value, boolean leased) {}
 
-    /** The node has refused or ended the watch. */
+    /**
+ * Thrown when the node rejects or cancels the watch.
+ */
     public static final class Ended extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -32,7 +34,9 @@ public final class KeyChanges implements AutoCloseable {
             this.compacted = compacted;
         }
 
-        /** The revision before which history is gone, where that is the reason; else 0. */
+        /**
+ * The compaction revision, if compaction is the cause; otherwise 0.
+ */
         public long compacted() {
             return compacted;
         }
@@ -45,7 +49,9 @@ public final class KeyChanges implements AutoCloseable {
         lines = new BufferedReader(new InputStreamReader(body, UTF_8));
     }
 
-    /** Waits for the node's next word, which may name no change, or until it is interrupted. */
+    /**
+ * Blocks until the next watch response, which may have no events, or an interrupt.
+ */
     public List<Change> next() throws IOException {
         var result = Json.read(Objects.requireNonNullElse(lines.readLine(), "")).path("result");
         if (result.isMissingNode() || result.path("canceled").asBoolean()) {

@@ -8,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Puts and gets text at one node through the v3 JSON gateway. An {@link Answer.Missing} put may
- * still have happened, or may happen yet.
+ * A client that puts and gets text on one node through the v3 JSON gateway. A put that returns {@link Answer.Missing} may still have been applied, or may be applied later.
  */
 public final class KeyValueClient {
 
@@ -20,15 +19,21 @@ public final class KeyValueClient {
         this.node = node;
     }
 
-    /** Whose state a read may show. */
+    /**
+ * The consistency level of a read.
+ */
     public enum Consistency {
         /** Everything acknowledged before the read. */
         LINEARIZABLE,
-        /** What the asked node has applied, however old. */
+        /**
+ * Whatever the node has applied, however stale.
+ */
         SERIALIZABLE,
     }
 
-    /** Puts; the answer is the revision. */
+    /**
+ * Puts a value, and returns the revision.
+ */
     public Answer<Long> put(String key, String value) {
         return node.call(
                 "/v3/kv/put",
@@ -36,7 +41,9 @@ public final class KeyValueClient {
                 answer -> answer.path("header").path("revision").asLong());
     }
 
-    /** Gets; the answer is empty when there is no such key. */
+    /**
+ * Gets a value; empty if the key does not exist.
+ */
     public Answer<Optional<String>> get(String key, Consistency consistency) {
         return node.call(
                 "/v3/kv/range",

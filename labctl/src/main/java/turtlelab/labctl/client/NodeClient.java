@@ -24,8 +24,7 @@ import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsTrouble;
 
 /**
- * Asks one node over HTTP, within a time limit and without trying another node. Understands turtled
- * and etcd 3.4 alike. Safe for use by many threads.
+ * An HTTP client of one node, with a timeout and no failover. Works with turtled and etcd 3.4. Thread-safe.
  */
 public final class NodeClient {
 
@@ -39,16 +38,17 @@ public final class NodeClient {
     private final String login;
 
     /**
-     * A client of the node with this client URL.
-     *
-     * @param http shared by all clients of a program; see {@link #transport}
-     * @param limit of each answer
-     */
+ * A client of the node with this client URL.
+ * @param http shared by all clients of a program; see {@link #transport}
+ * @param limit the timeout of each request
+ */
     public NodeClient(HttpClient http, String url, Duration limit) {
         this(http, url, limit, "");
     }
 
-    /** The same, which logs in by {@code USER:PASSWORD} when the node wants a user. */
+    /**
+ * A client that logs in with {@code USER:PASSWORD} when the node requires a user.
+ */
     public NodeClient(HttpClient http, String url, Duration limit, String login) {
         this.login = login;
         this.http = http;
@@ -56,12 +56,16 @@ public final class NodeClient {
         this.limit = limit;
     }
 
-    /** What clients speak through: HTTP/1.1, and never through a proxy. */
+    /**
+ * The shared HTTP client: HTTP/1.1, and never through a proxy.
+ */
     public static HttpClient transport() {
         return transport(Tls.NONE);
     }
 
-    /** The same with certificates. */
+    /**
+ * The shared HTTP client, with TLS credentials.
+ */
     public static HttpClient transport(Tls tls) {
         return HttpClient.newBuilder()
                 .sslContext(tls.context())
@@ -75,18 +79,24 @@ public final class NodeClient {
         return url;
     }
 
-    /** A page of Prometheus with the figure of this name; etcd's has all others, too. */
+    /**
+ * Prometheus text with the named metric; etcd also returns all others.
+ */
     public Answer<String> metrics(String name) {
         var request = request("/metrics?name%5B%5D=" + name).GET();
         return ask(request, response -> new Answer.Given<>(response.body()));
     }
 
-    /** What the v2 API says of this key, which begins with a slash. */
+    /**
+ * The v2 API's response for this key, which begins with a slash.
+ */
     public Answer<JsonNode> v2(String key) {
         return ask(request("/v2/keys" + key).GET(), expecting(OK, json -> json));
     }
 
-    /** Calls the gateway for an answer that has no end. */
+    /**
+ * Makes a streaming call to the gateway.
+ */
     InputStream stream(String path, Map<String, ?> body) throws IOException, InterruptedException {
         var request = post(path, body);
         token().found().ifPresent(token -> request.header("Authorization", token));
@@ -94,14 +104,15 @@ public final class NodeClient {
     }
 
     /**
-     * Why the node cannot serve a linearizable read, by its own word ({@code /health}); empty when
-     * it can.
-     */
+ * Why the node cannot serve a linearizable read, according to {@code /health}; empty if it can.
+ */
     public Answer<String> complaint() {
         return complaint("");
     }
 
-    /** The same, though it may be full: then it serves reads, and takes part in all decisions. */
+    /**
+ * The health error, ignoring NOSPACE: a full node still serves reads and takes part in Raft.
+ */
     public Answer<String> complaintButOfSpace() {
         return complaint("?exclude=NOSPACE");
     }
@@ -116,7 +127,9 @@ public final class NodeClient {
                                         : "it says it is not healthy: " + response.body().strip()));
     }
 
-    /** Whether it can serve one; anything else is no answer. */
+    /**
+ * Succeeds only if the node can serve a linearizable read.
+ */
     public Answer<Boolean> health() {
         return switch (complaint()) {
             case Answer.Given<String>(var words) when words.isEmpty() -> new Answer.Given<>(true);
@@ -158,7 +171,9 @@ public final class NodeClient {
         return add(peerUrl, false);
     }
 
-    /** Adds a member without a vote: the cluster's quorum stays as it is. */
+    /**
+ * Adds a learner, which does not change the quorum.
+ */
     public Answer<Member> addLearner(String peerUrl) {
         return add(peerUrl, true);
     }
@@ -170,13 +185,17 @@ public final class NodeClient {
                 json -> v3Member(json.path("member")));
     }
 
-    /** Gives a learner its vote; refused until it has caught up. */
+    /**
+ * Promotes a learner to voter; rejected until it has caught up.
+ */
     public Answer<Boolean> promoteMember(String id) {
         var number = decimal(id);
         return call("/v3/cluster/member/promote", Map.of("ID", number), _ -> true);
     }
 
-    /** The members without a vote. */
+    /**
+ * The members that are learners.
+ */
     public Answer<List<Member>> learners() {
         return call(
                 "/v3/cluster/member/list",
@@ -188,12 +207,16 @@ public final class NodeClient {
                                 .toList());
     }
 
-    /** Takes a member out of the cluster for ever. */
+    /**
+ * Removes a member permanently.
+ */
     public Answer<Boolean> removeMember(String id) {
         return call("/v3/cluster/member/remove", Map.of("ID", decimal(id)), _ -> true);
     }
 
-    /** Ends the alarm that a member's data differ; 0 stands for one that names nobody. */
+    /**
+ * Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member.
+ */
     public Answer<Boolean> disarmCorrupt(String id) {
         var number = decimal(id);
         return call(
@@ -319,7 +342,9 @@ public final class NodeClient {
                 alarms.stream().anyMatch(it -> it.endsWith(" NOSPACE")));
     }
 
-    /** There is an alarm of that kind about the very node that was asked. */
+    /**
+ * Whether a CORRUPT alarm names the responding node itself.
+ */
     private static boolean isCorrupt(JsonNode status) {
         var alarm =
                 "memberID:%s alarm:CORRUPT"

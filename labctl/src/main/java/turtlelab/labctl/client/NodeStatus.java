@@ -2,13 +2,12 @@ package turtlelab.labctl.client;
 
 /**
  * A node's own view of itself, from {@code /v3/maintenance/status}. IDs are unsigned 64-bit.
- *
  * @param leader the leader's member ID, 0 while it knows none
  * @param commitIndex index of the last log entry that it knows to be committed
  * @param appliedIndex index of the last log entry that its state contains
- * @param revision of the key-value store
- * @param isCorrupt whether the cluster says that its data differ from the others'
- * @param isFull whether nobody can write, since a member's data have come to its quota
+ * @param revision the revision of the key-value store
+ * @param isCorrupt whether a CORRUPT alarm names this node
+ * @param isFull whether a NOSPACE alarm blocks writes, since a member has reached its quota
  */
 public record NodeStatus(
         long memberId,

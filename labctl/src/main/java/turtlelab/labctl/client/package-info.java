@@ -1,4 +1,6 @@
-/** Asks one node over its public HTTP API. */
+/**
+ * Clients of one node's public HTTP API.
+ */
 @NullMarked
 package turtlelab.labctl.client;
 

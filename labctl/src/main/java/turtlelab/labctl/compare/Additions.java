@@ -11,10 +11,8 @@ import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.render.Progress;
 
 /**
- * One node becomes two: as a voter at once, and as a learner first. What is written meanwhile is
- * written to the first.
- *
- * @param hesitation between adding the member and starting its daemon
+ * An experiment that grows one node to two, once by adding a voter and once by adding a learner. Probe writes go to the first node.
+ * @param hesitation delay between adding the member and starting its daemon
  */
 public record Additions(Engine engine, String heap, Duration hesitation, Progress progress) {
 
@@ -22,7 +20,9 @@ public record Additions(Engine engine, String heap, Duration hesitation, Progres
     private static final Duration BEFORE = Duration.ofSeconds(1);
     private static final Duration AFTER = Duration.ofSeconds(1);
 
-    /** Does both, one after the other, each in a lab of its own. */
+    /**
+ * Runs both variants in sequence, each in its own lab.
+ */
     public Comparison run() throws InterruptedException {
         var ways = List.of(way("voter at once", false), way("learner first", true));
         return new Comparison("One node of %s becomes two, in two ways.".formatted(engine), ways);
@@ -60,7 +60,9 @@ public record Additions(Engine engine, String heap, Duration hesitation, Progres
                                 strip.acknowledged().size());
     }
 
-    /** Marks what the newcomer has got to, each stage when it is new. */
+    /**
+ * A progress listener that marks each new stage of the joining node on the timeline.
+ */
     private static final class Marking implements Progress {
 
         private final Writes writes;

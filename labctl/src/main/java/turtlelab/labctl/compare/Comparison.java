@@ -7,9 +7,8 @@ import java.util.stream.IntStream;
 import turtlelab.join.base.Json;
 
 /**
- * What clients noticed of several ways, on one scale.
- *
- * @param title what was done, a sentence
+ * A report of write availability under several variants, on a common time scale.
+ * @param title a sentence that describes the experiment
  */
 public record Comparison(String title, List<Way> ways) {
 
@@ -21,13 +20,14 @@ public record Comparison(String title, List<Way> ways) {
     }
 
     /**
-     * One way.
-     *
-     * @param tells its figures, a phrase
-     */
+ * The result of one variant.
+ * @param tells a phrase with its measurements
+ */
     public record Way(String name, Strip strip, String tells) {}
 
-    /** For people: the strips, one under the other, and what they tell. */
+    /**
+ * Renders the timelines one below the other, followed by their summaries.
+ */
     public List<String> lines(int width) {
         int names = ways.stream().mapToInt(way -> way.name().length()).max().orElse(0);
         int signs = Math.max(LEAST_SIGNS, width - names - GAP.length());
@@ -52,7 +52,7 @@ public record Comparison(String title, List<Way> ways) {
 
     private String scale(int writes) {
         var step = ways.getFirst().strip().step().multipliedBy(writes);
-        return "Each sign is %d ms: # writes were acknowledged within %d ms, . not all were."
+        return "Each cell is %d ms: # writes were acknowledged within %d ms, . not all were."
                 .formatted(step.toMillis(), Writes.LIMIT.toMillis());
     }
 
@@ -67,12 +67,16 @@ public record Comparison(String title, List<Way> ways) {
         return "%d %s %s".formatted(number, mark.what(), seconds(mark.at()));
     }
 
-    /** A length of time as it is told. */
+    /**
+ * Formats a duration in seconds.
+ */
     static String seconds(Duration length) {
         return "%.1f s".formatted(length.toMillis() / 1000.0);
     }
 
-    /** For programs: times in milliseconds. */
+    /**
+ * Renders the report as JSON, with times in milliseconds.
+ */
     public String json() {
         return Json.write(new Told(title, ways.stream().map(Comparison::told).toList()));
     }

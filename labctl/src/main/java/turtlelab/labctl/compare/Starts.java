@@ -17,10 +17,8 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * A cluster's first start: all nodes at once, and one after the other. Time is counted from the
- * first node's start.
- *
- * @param apart from one start to the next
+ * An experiment that bootstraps a cluster twice: all nodes at once, and staggered. Times are relative to the start of the first node.
+ * @param apart delay between node starts
  */
 public record Starts(Engine engine, String heap, int nodes, Duration apart, Progress progress) {
 
@@ -31,7 +29,9 @@ public record Starts(Engine engine, String heap, int nodes, Duration apart, Prog
     private static final String LED = "a leader";
     private static final String HEALTHY = "all healthy";
 
-    /** Does both, one after the other, each in a lab of its own. */
+    /**
+ * Runs both variants in sequence, each in its own lab.
+ */
     public Comparison run() throws InterruptedException {
         var staggered = Comparison.seconds(apart) + " apart";
         var ways = List.of(way("all at once", Duration.ZERO), way(staggered, apart));
@@ -96,7 +96,9 @@ public record Starts(Engine engine, String heap, int nodes, Duration apart, Prog
                 .orElseThrow();
     }
 
-    /** Marks the moment at which some node first knew of a leader. */
+    /**
+ * A poller that marks when any node first reports a leader.
+ */
     private static final class FirstLeader {
 
         private final LiveLab lab;
@@ -108,7 +110,9 @@ public record Starts(Engine engine, String heap, int nodes, Duration apart, Prog
             this.writes = writes;
         }
 
-        /** Spends this time looking; all of it, whatever is seen. */
+        /**
+ * Polls for the whole duration, even after a leader is found.
+ */
         void lookFor(Duration length) throws InterruptedException {
             var end = Deadline.in(length, lab.time());
             while (!end.isOver()) {
@@ -117,7 +121,9 @@ public record Starts(Engine engine, String heap, int nodes, Duration apart, Prog
             }
         }
 
-        /** Looks until there is one. */
+        /**
+ * Polls until there is a leader.
+ */
         void await() throws InterruptedException {
             var deadline = Deadline.in(LIMIT, lab.time());
             while (!isKnown) {

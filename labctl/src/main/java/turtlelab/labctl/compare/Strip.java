@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What became of writes that were begun one after the other.
- *
- * @param step from one write to the next
- * @param acknowledged of each write, whether it was acknowledged in time
- * @param marks what happened meanwhile, in order
+ * The outcomes of writes sent at a fixed interval.
+ * @param step interval between writes
+ * @param acknowledged for each write, whether it was acknowledged in time
+ * @param marks events during the run, in order
  */
 public record Strip(Duration step, List<Boolean> acknowledged, List<Mark> marks) {
 
@@ -18,18 +17,19 @@ public record Strip(Duration step, List<Boolean> acknowledged, List<Mark> marks)
         acknowledged = List.copyOf(acknowledged);
         marks = List.copyOf(marks);
         if (marks.size() > MOST_MARKS) {
-            throw new IllegalArgumentException("%d marks have no digit".formatted(marks.size()));
+            throw new IllegalArgumentException("%d marks do not fit single-digit labels".formatted(marks.size()));
         }
     }
 
     /**
-     * Something that happened.
-     *
-     * @param at since the first write
-     */
+ * An event on the timeline.
+ * @param at time since the first write
+ */
     public record Mark(Duration at, String what) {}
 
-    /** For how long, at most, no write was acknowledged. */
+    /**
+ * The longest period without an acknowledged write.
+ */
     public Duration longestOutage() {
         int longest = 0;
         int run = 0;
@@ -45,18 +45,24 @@ public record Strip(Duration step, List<Boolean> acknowledged, List<Mark> marks)
         return acknowledged.stream().filter(it -> !it).count();
     }
 
-    /** When the first write was begun that was acknowledged; the end when none was. */
+    /**
+ * When the first acknowledged write was sent; the end of the timeline if there is none.
+ */
     public Duration firstWrite() {
         int first = acknowledged.indexOf(true);
         return step.multipliedBy(first < 0 ? acknowledged.size() : first);
     }
 
-    /** How many writes one sign must stand for, that the strip has at most so many signs. */
+    /**
+ * The number of writes per cell that fits the timeline into this width.
+ */
     int writesToASign(int width) {
         return Math.max(1, Math.ceilDiv(acknowledged.size(), Math.max(1, width)));
     }
 
-    /** A sign for so many writes: {@code #} when all were acknowledged, else a point. */
+    /**
+ * Renders one cell per group of writes: {@code #} if all were acknowledged, else a dot.
+ */
     String drawn(int writesToASign) {
         var line = new StringBuilder();
         for (int i = 0; i < acknowledged.size(); i += writesToASign) {
@@ -66,7 +72,9 @@ public record Strip(Duration step, List<Boolean> acknowledged, List<Mark> marks)
         return line.toString();
     }
 
-    /** The marks' numbers, each under the sign of its moment, or behind the one before it. */
+    /**
+ * Renders each mark's number below its cell, or after the previous number if they overlap.
+ */
     String numbers(int writesToASign) {
         var line = new StringBuilder();
         for (int i = 0; i < marks.size(); i++) {

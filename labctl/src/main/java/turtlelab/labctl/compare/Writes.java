@@ -15,8 +15,7 @@ import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * Writes to a cluster ten times a second, to whichever of some nodes takes it, whether those before
- * have been answered or not, and notes which were acknowledged within half a second.
+ * An availability probe that writes ten times a second without waiting for earlier writes, and records which writes any of the given nodes acknowledged within half a second.
  */
 final class Writes implements AutoCloseable {
 
@@ -44,12 +43,16 @@ final class Writes implements AutoCloseable {
         this.written = threads.submit(this::write);
     }
 
-    /** Begins to write to these nodes, of which some may not run yet. */
+    /**
+ * Starts writing to these nodes, which need not be running yet.
+ */
     static Writes begin(LiveLab lab, List<NodeSpec> nodes) {
         return new Writes(lab, nodes);
     }
 
-    /** Something happens now. */
+    /**
+ * Records an event at the current time.
+ */
     synchronized void mark(String what) {
         marks.add(new Strip.Mark(since(), what));
     }
@@ -77,7 +80,9 @@ final class Writes implements AutoCloseable {
         return node.put(KEY, "x").found().isPresent();
     }
 
-    /** Writes no more; what became of all, once all have been answered or given up. */
+    /**
+ * Stops writing and returns the timeline once all writes have completed or timed out.
+ */
     synchronized Strip end() {
         ended = true;
         return new Strip(STEP, outcome(written), marks);

@@ -1,4 +1,6 @@
-/** Two ways of doing one thing to a cluster, and what its clients notice of each. */
+/**
+ * Experiments that compare how two variants of a cluster operation affect write availability.
+ */
 @NullMarked
 package turtlelab.labctl.compare;
 

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** The routes of the discovery service and what each answers. */
+/**
+ * The HTTP routes of the discovery service.
+ */
 final class DiscoveryRequests {
     private static final Pattern PATH =
             Pattern.compile("/([a-f0-9]{32})(?:/(_config/size|[A-Za-z0-9-][\\w-]{0,63})?)?/?");
@@ -28,7 +30,9 @@ final class DiscoveryRequests {
         this.url = url;
     }
 
-    /** What goes back. */
+    /**
+ * An HTTP response.
+ */
     record Answer(int status, String type, String body, long index) {
         static Answer text(int status, String body) {
             return new Answer(status, "text/plain; charset=utf-8", body, 0);
@@ -137,7 +141,7 @@ final class DiscoveryRequests {
         var from = parameters.getOrDefault("waitIndex", "0");
         if (!from.matches("\\d{1,18}")) {
             return new Tokens.Answer.Refused(
-                    "waitIndex \"%s\" is no index".formatted(from), tokens.index());
+                    "waitIndex \"%s\" is not a valid index".formatted(from), tokens.index());
         }
         var index = Long.parseLong(from);
         return tokens.await(key.token(), index == 0 ? tokens.index() + 1 : index, LONGEST_WAIT);

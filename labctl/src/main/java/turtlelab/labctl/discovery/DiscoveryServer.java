@@ -14,8 +14,7 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
 
 /**
- * The discovery service on its port. Can be made slow, failing or stale, to see what nodes make of
- * it. Each request has a virtual thread of its own.
+ * The HTTP server of the discovery service. It can be made slow, failing or stale to test how nodes react. Each request runs on its own virtual thread.
  */
 public final class DiscoveryServer implements AutoCloseable {
     private static final int BACKLOG = 256;
@@ -31,20 +30,18 @@ public final class DiscoveryServer implements AutoCloseable {
     }
 
     /**
-     * What the service does wrong on purpose.
-     *
-     * @param delay before every answer
-     * @param failEvery every so manyth request fails with status 500; 0 for none
-     */
+ * The faults to inject.
+ * @param delay added before every response
+ * @param failEvery every nth request fails with status 500; 0 for none
+ */
     public record Faults(Duration delay, int failEvery) {
         public static final Faults NONE = new Faults(Duration.ZERO, 0);
     }
 
     /**
-     * Opens the port.
-     *
-     * @param advertised what new tokens begin with; empty for the address it listens on
-     */
+ * Starts the server.
+ * @param advertised base URL of new tokens; empty for the listen address
+ */
     public static DiscoveryServer open(
             InetSocketAddress address,
             String advertised,
@@ -57,7 +54,7 @@ public final class DiscoveryServer implements AutoCloseable {
         } catch (IOException e) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "cannot listen on %s:%d (%s): choose another address by --listen"
+                    "cannot listen on %s:%d (%s): choose another address with --listen"
                             .formatted(address.getHostString(), address.getPort(), e.getMessage()),
                     e);
         }
@@ -80,7 +77,9 @@ public final class DiscoveryServer implements AutoCloseable {
         return new DiscoveryServer(server, threads, url);
     }
 
-    /** What tokens begin with. */
+    /**
+ * The base URL of tokens.
+ */
     public String url() {
         return url;
     }
@@ -98,11 +97,11 @@ public final class DiscoveryServer implements AutoCloseable {
             }
             var answer =
                     faults.failEvery() > 0 && number % faults.failEvery() == 0
-                            ? DiscoveryRequests.Answer.text(500, "fails on purpose\n")
+                            ? DiscoveryRequests.Answer.text(500, "injected failure\n")
                             : requests.answer(exchange);
             send(exchange, answer);
         } catch (InterruptedException _) {
-            Thread.currentThread().interrupt(); // The service ends; so does the connection.
+            Thread.currentThread().interrupt(); // The server is shutting down; drop the connection.
         }
     }
 

@@ -6,7 +6,9 @@ import turtlelab.labctl.discovery.Token.Event;
 import turtlelab.labctl.discovery.Token.Node;
 import turtlelab.labctl.discovery.Tokens.Answer;
 
-/** A service's answers in the form of etcd's v2 keys. */
+/**
+ * An encoder of discovery responses in the JSON format of etcd's v2 keys API.
+ */
 final class EventJson {
     private static final String PREFIX = "/_etcd/registry/";
     private static final int NOT_FOUND = 100;

@@ -25,13 +25,14 @@ final class Token {
     }
 
     /**
-     * An entry.
-     *
-     * @param bornNanos when it came, for a service that plays at being stale
-     */
+ * An entry.
+ * @param bornNanos creation time, used to simulate stale listings
+ */
     record Node(String id, String value, long created, long modified, long bornNanos) {}
 
-    /** Something that happened; {@code previous} is what stood there before. */
+    /**
+ * A change to an entry; {@code previous} is the entry before the change.
+ */
     record Event(String action, Node node, Optional<Node> previous) {
         long index() {
             return node.modified();
@@ -42,7 +43,9 @@ final class Token {
         return Optional.ofNullable(nodes.get(id));
     }
 
-    /** In the order in which they were created, those older than the moment. */
+    /**
+ * The entries created up to the given time, in creation order.
+ */
     List<Node> nodes(long bornBefore) {
         return new ArrayList<>(
                 nodes.values().stream().filter(node -> node.bornNanos() <= bornBefore).toList());
@@ -52,7 +55,9 @@ final class Token {
         return nodes.size();
     }
 
-    /** Writes; the entry keeps its place where it replaces another. */
+    /**
+ * Writes an entry; an update keeps its position in the order.
+ */
     Event put(String id, String value, long index, long nanos) {
         var previous = node(id);
         var node =
@@ -72,7 +77,9 @@ final class Token {
         return remember(new Event("delete", gone, Optional.of(node)));
     }
 
-    /** The first event at the index or behind it. */
+    /**
+ * The first event at or after the index.
+ */
     Optional<Event> event(long fromIndex) {
         return events.stream().filter(event -> event.index() >= fromIndex).findFirst();
     }

@@ -13,8 +13,7 @@ import turtlelab.labctl.discovery.Token.Event;
 import turtlelab.labctl.discovery.Token.Node;
 
 /**
- * All tokens of a discovery service, in memory, with etcd's indexes. Old tokens are forgotten. Safe
- * for many threads; who waits holds nobody up.
+ * The in-memory store of discovery tokens, with etcd-style indexes. Tokens expire. Thread-safe; a waiting request does not block others.
  */
 public final class Tokens {
     private static final int MOST_TOKENS = 10_000;
@@ -28,14 +27,15 @@ public final class Tokens {
     private long index;
 
     /**
-     * How the service behaves.
-     *
-     * @param ttl after which a token is forgotten
-     * @param stale lists do not show what is younger; zero for an honest service
-     */
+ * The store's settings.
+ * @param ttl lifetime of a token
+ * @param stale listings omit entries younger than this; zero for none
+ */
     public record Settings(Duration ttl, Duration stale) {}
 
-    /** An empty service whose tokens are random. */
+    /**
+ * Creates an empty store that generates random tokens.
+ */
     public Tokens(Settings settings, Clock time) {
         this(settings, time, Tokens::random);
     }
@@ -52,7 +52,9 @@ public final class Tokens {
         return HexFormat.of().formatHex(bytes);
     }
 
-    /** What came of a request. */
+    /**
+ * The result of a request.
+ */
     sealed interface Answer {
         /** The service's index at that moment. */
         long index();
@@ -69,13 +71,17 @@ public final class Tokens {
 
         record Exists(long index) implements Answer {}
 
-        /** Nothing happened while waiting. */
+        /**
+ * The wait timed out without an event.
+ */
         record Quiet(long index) implements Answer {}
 
         record Refused(String why, long index) implements Answer {}
     }
 
-    /** A new token for so many members. */
+    /**
+ * Creates a token for a cluster of this size.
+ */
     public synchronized Optional<String> create(int size) {
         forgetOld();
         if (tokens.size() >= MOST_TOKENS) {
@@ -112,10 +118,9 @@ public final class Tokens {
     }
 
     /**
-     * Writes an entry.
-     *
-     * @param mustExist what the writer expects; empty when either will do
-     */
+ * Writes an entry.
+ * @param mustExist whether the entry must exist or be absent; empty for no condition
+ */
     synchronized Answer put(String name, String id, String value, Optional<Boolean> mustExist) {
         var token = of(name).orElse(null);
         if (token == null) {
@@ -152,7 +157,9 @@ public final class Tokens {
         return tokens.remove(name) != null;
     }
 
-    /** Waits for the first event at the index or behind it. */
+    /**
+ * Waits for the first event at or after the index.
+ */
     synchronized Answer await(String name, long fromIndex, Duration limit)
             throws InterruptedException {
         var end = time.nanos() + limit.toNanos();

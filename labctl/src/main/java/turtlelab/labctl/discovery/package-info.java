@@ -1,4 +1,6 @@
-/** A discovery service for the lab, which etcd and turtled alike register at; and its client. */
+/**
+ * A discovery service for the lab, used by both etcd and turtled, and its client.
+ */
 @NullMarked
 package turtlelab.labctl.discovery;
 

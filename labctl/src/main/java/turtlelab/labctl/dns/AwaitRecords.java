@@ -15,18 +15,19 @@ import turtlelab.join.srv.DnsFailure;
 import turtlelab.join.srv.SrvTarget;
 
 /**
- * Waits until every node's <em>own</em> resolver tells the whole list: exactly so many targets for
- * both services, and an address for each. A cluster that starts earlier may start as two.
+ * A check that waits until every node's <em>own</em> resolver returns exactly the expected number of targets for both services, and an address for each. A cluster that starts earlier may bootstrap as two.
  */
 public final class AwaitRecords {
     private static final List<String> SERVICES = List.of("etcd-server", "etcd-client");
 
-    /** Of a terminal. */
+    /**
+ * Terminal width.
+ */
     private static final int WIDTH = 79;
 
     private static final int BRIEF = 12;
     private static final String TOO_MANY =
-            "%n  `labctl dns records` shows them, `labctl dns rm NODE` takes one out".formatted();
+            "%n  `labctl dns records` shows them, `labctl dns rm NODE` removes one".formatted();
 
     private final String domain;
     private final int expected;
@@ -38,18 +39,21 @@ public final class AwaitRecords {
         this.time = time;
     }
 
-    /** A point in the network from which DNS is seen. */
+    /**
+ * A network location and the resolver used there.
+ */
     public record Observer(String name, Dns dns) {}
 
-    /** How long to wait, and how often to look. */
+    /**
+ * The timeout and the poll interval.
+ */
     public record Patience(Duration limit, Duration pause) {}
 
     /**
-     * Waits for all.
-     *
-     * @param told gets what is missing, whenever that changes
-     * @throws LabFailure with what was missing at the end
-     */
+ * Waits for all observers.
+ * @param told receives what is missing, whenever that changes
+ * @throws LabFailure on timeout, listing what is still missing
+ */
     public void run(List<Observer> observers, Patience patience, Consumer<String> told)
             throws InterruptedException {
         var deadline = Deadline.in(patience.limit(), time);
@@ -76,11 +80,10 @@ public final class AwaitRecords {
     }
 
     /**
-     * What somebody lacks.
-     *
-     * @param seen whether it is about what he sees, and not about what he is told
-     * @param detail left out where there is no room for it
-     */
+ * A problem found by an observer.
+ * @param seen true for a wrong number of targets, false for a lookup error
+ * @param detail omitted if the line would be too long
+ */
     private record Complaint(boolean seen, String text, String detail) {
         String of(List<String> names) {
             var who = who(names);
@@ -96,13 +99,17 @@ public final class AwaitRecords {
             return all.length() <= WIDTH / 3 ? all : "%d nodes".formatted(names.size());
         }
 
-        /** Names that never were before are long. */
+        /**
+ * Abbreviates long generated node names.
+ */
         private static String brief(String name) {
             return name.length() <= 2 * BRIEF ? name : name.substring(0, BRIEF) + "…";
         }
     }
 
-    /** Most see the same, and then it is told once. */
+    /**
+ * Merges identical problems of several observers into one line.
+ */
     private static List<String> all(List<List<Complaint>> complaints, List<Observer> observers) {
         var names = new LinkedHashMap<Complaint, List<String>>();
         for (int i = 0; i < observers.size(); i++) {
@@ -150,12 +157,14 @@ public final class AwaitRecords {
         return new Complaint(false, e.getMessage() + remembered(observer, e), "");
     }
 
-    /** Whoever asks too early is told the same for a while, though the record is there. */
+    /**
+ * A hint about negative caching: an early miss is repeated for a while after the record exists.
+ */
     private String remembered(Observer observer, DnsFailure failure) {
         return Optional.of(failure)
                 .filter(DnsFailure::missing)
                 .flatMap(_ -> observer.dns().missRemembered(domain))
-                .map(time -> " (a miss may be remembered for %d s)".formatted(time.toSeconds()))
+                .map(time -> " (a miss may be cached for %d s)".formatted(time.toSeconds()))
                 .orElse("");
     }
 

@@ -17,21 +17,23 @@ import turtlelab.join.srv.Dns;
 import turtlelab.join.srv.DnsFailure;
 
 /**
- * Compares what DNS says about a cluster with what the nodes behind it say: one domain should lead
- * to one cluster, and to all of its members.
+ * A check that compares a domain's DNS records with the membership its nodes report: one domain should point to one cluster, and to all of its members.
  */
 public record Behind(String domain, Dns dns, Duration limit) {
     /**
-     * Something found.
-     *
-     * @param problem whether it is wrong, rather than worth knowing
-     */
+ * A result of the check.
+ * @param problem true for an error, false for information
+ */
     public record Remark(boolean problem, String text, String cure) {}
 
-    /** What one member said at its peer port: its cluster, and all members it knows. */
+    /**
+ * The cluster ID and the member list that one member returned on its peer port.
+ */
     private record Said(String url, String cluster, Set<String> peerUrls, String failure) {}
 
-    /** What is there to say. */
+    /**
+ * Runs the check.
+ */
     public List<Remark> look() throws InterruptedException {
         var remarks = new ArrayList<Remark>();
         var servers = targets("etcd-server", remarks);
@@ -44,7 +46,7 @@ public record Behind(String domain, Dns dns, Duration limit) {
                 remarks.add(
                         new Remark(
                                 true,
-                                "%s does not answer (%s)".formatted(said.url(), said.failure()),
+                                "%s does not respond (%s)".formatted(said.url(), said.failure()),
                                 "start it, or `labctl dns rm` its records"));
             }
         }
@@ -132,7 +134,9 @@ public record Behind(String domain, Dns dns, Duration limit) {
         }
     }
 
-    /** Where a URL leads, so that a name and its address compare as equal. */
+    /**
+ * Resolves a URL if possible, so that a name and its address compare as equal.
+ */
     private String placed(String url) {
         try {
             return resolved(url);

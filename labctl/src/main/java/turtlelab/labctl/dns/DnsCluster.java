@@ -24,9 +24,7 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * A cluster that finds itself by DNS: nodes are made, each gets its three records, and only when
- * every node's own resolver sees them all do the daemons start, at once. What was made is removed
- * again when a step fails, records first.
+ * A cluster that bootstraps by DNS discovery. Each node is created and gets its three records; the daemons start together once every node's resolver sees all records. A failed step is rolled back, records first.
  */
 public final class DnsCluster {
     private static final Duration LEAVING = Duration.ofSeconds(5);
@@ -38,25 +36,25 @@ public final class DnsCluster {
     private final Progress progress;
 
     /**
-     * The domain.
-     *
-     * @param server the name server that nodes are to ask; "system" for their machine's
-     */
+ * The domain.
+ * @param server the name server that nodes query; "system" for their machine's
+ */
     public record Domain(String name, String server, long ttlSeconds, View view) {
-        /** How DNS looks from an address. */
+        /**
+ * A factory for the resolver as seen from an address.
+ */
         public interface View {
             Dns from(Optional<String> address);
         }
     }
 
     /**
-     * How to go about it.
-     *
-     * @param dnsLimit until DNS must be ready
-     * @param startLimit until the cluster must be healthy
-     * @param oneByOne do what must not be done: start each node before the next is published
-     * @param rollback remove what was made when a step fails
-     */
+ * Options for creating the cluster.
+ * @param dnsLimit timeout for DNS to be ready
+ * @param startLimit timeout for the cluster to be healthy
+ * @param oneByOne provoke a split bootstrap: start each node before the next is published
+ * @param rollback remove what was created if a step fails
+ */
     public record Plan(
             Duration dnsLimit, Duration startLimit, boolean oneByOne, boolean rollback) {}
 
@@ -68,11 +66,9 @@ public final class DnsCluster {
     }
 
     /**
-     * Does it all.
-     *
-     * @throws LabFailure also when this machine has no room for the nodes, or the domain is not
-     *     empty; then nothing was made
-     */
+ * Creates and starts the cluster.
+ * @throws LabFailure also if this machine lacks resources for the nodes or the domain is not empty; nothing is created then
+ */
     public void create(Plan plan) throws InterruptedException {
         new Room(lab).check(lab.lab().nodes());
         new Forerunners(provider, publication()).checkNone();
@@ -118,7 +114,9 @@ public final class DnsCluster {
         new Start(lab, progress, plan.startLimit()).run(nodes);
     }
 
-    /** The accident: whoever starts early takes half a list for the whole. */
+    /**
+ * Provokes a split bootstrap: an early node takes a partial list for the full membership.
+ */
     private void startOneByOne(Plan plan) throws InterruptedException {
         var nodes = lab.lab().nodes();
         for (var node : nodes) {
@@ -136,13 +134,15 @@ public final class DnsCluster {
         }
     }
 
-    /** It never gets healthy; but before it answers, nobody can see what has gone wrong. */
+    /**
+ * The node never becomes healthy, but the split can only be diagnosed once it responds.
+ */
     private void awaitAnswer(NodeSpec node, Duration limit) throws InterruptedException {
         var deadline = Deadline.in(limit, lab.time());
         while (Look.atWords(lab, List.of(node)).reports().stream()
                 .anyMatch(it -> it.health() == Health.UNREACHABLE)) {
             if (deadline.isOver()) {
-                progress.note("%s does not answer: see `labctl logs`".formatted(node.name()));
+                progress.note("%s does not respond: see `labctl logs`".formatted(node.name()));
                 return;
             }
             lab.time().pause(PAUSE);
@@ -172,7 +172,9 @@ public final class DnsCluster {
         return Bootstrap.finding(settings);
     }
 
-    /** What the real etcd does not know. */
+    /**
+ * Settings that only turtled supports.
+ */
     private Map<String, String> ours(int expected) {
         var settings = new HashMap<String, String>();
         if (expected > 0) {
@@ -184,7 +186,9 @@ public final class DnsCluster {
         return settings;
     }
 
-    /** Takes the records away and the nodes down; safe to repeat. */
+    /**
+ * Removes the records and destroys the nodes; idempotent.
+ */
     public void destroy() throws InterruptedException {
         for (var node : lab.lab().nodes()) {
             provider.remove(records(node).reversed());

@@ -5,10 +5,14 @@ import java.util.UUID;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.dns.provider.Provider;
 
-/** Nodes of earlier clusters that are still in a domain. */
+/**
+ * The DNS records that earlier clusters left in a domain.
+ */
 public record Forerunners(Provider provider, Publication publication) {
 
-    /** A name that no node had before, by whose form it is known later. */
+    /**
+ * Generates a unique node name that can later be recognized by its pattern.
+ */
     public static String newName() {
         return "etcd-" + UUID.randomUUID().toString().replace("-", "");
     }
@@ -18,10 +22,9 @@ public record Forerunners(Provider provider, Publication publication) {
     }
 
     /**
-     * Goes on only where there are none: a node that finds too many waits for them in vain.
-     *
-     * @throws LabFailure with what takes them out
-     */
+ * Requires a domain without nodes, since a new node that finds extra records would wait for their hosts in vain.
+ * @throws LabFailure with the command that removes them
+ */
     void checkNone() {
         var there = inhabitants();
         var names = there.names();
@@ -32,13 +35,15 @@ public record Forerunners(Provider provider, Publication publication) {
         throw new LabFailure(
                 LabFailure.Kind.REFUSED,
                 gone.size() < names.size()
-                        ? "%s has a cluster that runs: take it down, or choose another --domain"
+                        ? "%s has a running cluster: take it down, or choose another --domain"
                                 .formatted(publication.domain())
-                        : "%s has records of nodes that are gone (%d).%nTake them out: `labctl %s`"
+                        : "%s has records of nodes that are gone (%d).%nRemove them: `labctl %s`"
                                 .formatted(publication.domain(), gone.size(), removal(gone)));
     }
 
-    /** Some name servers take updates and give nothing away: then there is nothing to compare. */
+    /**
+ * Empty if the name server accepts updates but refuses zone transfers.
+ */
     private Inhabitants inhabitants() {
         try {
             return new Inhabitants(publication.domain(), provider.records());
@@ -56,10 +61,9 @@ public record Forerunners(Provider provider, Publication publication) {
     }
 
     /**
-     * Takes out those of a cluster that was made for DNS, and that are gone; others may come back.
-     *
-     * @return their names
-     */
+ * Removes the records of unreachable nodes with generated names; other nodes may come back.
+ * @return the names of the removed nodes
+ */
     public List<String> clear() {
         var there = new Inhabitants(publication.domain(), provider.records());
         var gone = there.gone().stream().filter(Forerunners::isOurs).toList();

@@ -12,24 +12,29 @@ import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 
 /**
- * Who lives in a domain, by its records: the hosts that the services of a cluster lead to. Asks
- * whoever keeps the records: a resolver would remember for a while that it had nothing to tell.
+ * The hosts that a domain's etcd SRV records point to. Uses the provider's records, because a resolver would cache a negative response.
  */
 public record Inhabitants(String domain, List<Record> records) {
 
     private static final int LIMIT_MILLIS = 500;
 
-    /** Their names within the domain. */
+    /**
+ * The host names, relative to the domain.
+ */
     public List<String> names() {
         return services().map(SRVRecord::getTarget).distinct().map(this::withoutDomain).toList();
     }
 
-    /** Those where nobody listens on any port that the services name. */
+    /**
+ * The hosts that listen on none of their SRV ports.
+ */
     public List<String> gone() {
         return names().stream().filter(name -> !isThere(name)).toList();
     }
 
-    /** All records of one of them, services first. */
+    /**
+ * All records of one host, SRV records first.
+ */
     public List<Record> of(String name) {
         var host = NodeRecords.name(name + "." + domain);
         return Stream.concat(

@@ -12,29 +12,30 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.lab.Ports;
 
 /**
- * The three records of a node: its address, and where it serves other members and clients.
- *
- * @param services the names of the services
- * @param ttlSeconds how long others may remember them
+ * A factory for the three DNS records of a node: its address, its peer SRV and its client SRV.
+ * @param services the SRV service names
+ * @param ttlSeconds the TTL of the records
  */
 public record NodeRecords(String domain, Services services, Ports ports, long ttlSeconds) {
-    /** The services that a cluster is found by. */
+    /**
+ * The SRV services used for discovery.
+ */
     public static final String SERVER = "_etcd-server._tcp";
 
     public static final String CLIENT = "_etcd-client._tcp";
 
-    /** The records of a node in a cluster without TLS and without a name of its own. */
+    /**
+ * Uses the default service names: no TLS and no suffix.
+ */
     public NodeRecords(String domain, Ports ports, long ttlSeconds) {
         this(domain, Services.PLAIN, ports, ttlSeconds);
     }
 
     /**
-     * What the services are called, as etcd looks for them.
-     *
-     * @param suffix {@code --discovery-srv-name}, which tells several clusters of a domain apart;
-     *     may be empty
-     * @param secure whether URLs made of them are {@code https}
-     */
+ * The SRV service names that etcd looks up.
+ * @param suffix {@code --discovery-srv-name}, which distinguishes clusters in one domain; may be empty
+ * @param secure whether the resulting URLs are {@code https}
+ */
     public record Services(String suffix, boolean secure) {
         public static final Services PLAIN = new Services("", false);
 
@@ -52,7 +53,9 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
         }
     }
 
-    /** The records of this node, the address first: a service is only told when it has one. */
+    /**
+ * The records of this node, address first so that no SRV record is published without one.
+ */
     public List<Record> of(String node, String address) {
         return List.of(
                 address(node, address),
@@ -68,7 +71,7 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
                     : new ARecord(host(node), DClass.IN, ttlSeconds, parsed);
         } catch (IllegalArgumentException e) {
             throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION, "'%s' is no address".formatted(address), e);
+                    LabFailure.Kind.CONFIGURATION, "'%s' is not an IP address".formatted(address), e);
         }
     }
 
@@ -77,19 +80,23 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
                 name(service + "." + domain), DClass.IN, ttlSeconds, 0, 0, port, host(node));
     }
 
-    /** The node's whole name. */
+    /**
+ * The node's fully qualified name.
+ */
     public Name host(String node) {
         return name(node + "." + domain);
     }
 
-    /** A name within the world, not within anything. */
+    /**
+ * Parses an absolute DNS name.
+ */
     public static Name name(String text) {
         try {
             return Name.fromString(text, Name.root);
         } catch (TextParseException e) {
             throw new LabFailure(
                     LabFailure.Kind.CONFIGURATION,
-                    "'%s' is no name of DNS: %s".formatted(text, e.getMessage()),
+                    "'%s' is not a valid DNS name: %s".formatted(text, e.getMessage()),
                     e);
         }
     }

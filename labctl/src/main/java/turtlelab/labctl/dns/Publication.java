@@ -17,25 +17,30 @@ import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Where a lab's nodes are published, kept in its folder: when the lab goes, its records go too.
- *
- * @param server the name server that nodes ask, and that takes updates if it is a lab's
+ * The domain in which a lab's nodes are published. It is stored in the lab directory so that destroying the lab also removes its records.
+ * @param server the name server that nodes query; a lab's own server also accepts updates
  */
 public record Publication(String domain, String server) {
 
-    /** Where {@code labctl dns serve} listens unless it is told otherwise. */
+    /**
+ * The default address of {@code labctl dns serve}.
+ */
     public static final String USUAL_SERVER = "127.0.0.1:5353";
 
     private static final String FILE = "dns";
     private static final String SERVER = "ETCD_DNS_SERVER";
     private static final long ANY_TTL = 1;
 
-    /** Notes it before the first record is published. */
+    /**
+ * Saves the registration; call before publishing the first record.
+ */
     void keep(LiveLab lab) {
         lab.folder().keep(FILE, domain + " " + server);
     }
 
-    /** That of a lab; empty when it was never published. */
+    /**
+ * Loads a lab's registration; empty if it was never published.
+ */
     public static Optional<Publication> of(LiveLab lab) {
         return lab.folder()
                 .kept(FILE)
@@ -45,7 +50,9 @@ public record Publication(String domain, String server) {
                 .or(() -> ofSettings(lab));
     }
 
-    /** Labs of earlier releases have it in their nodes' settings alone. */
+    /**
+ * Labs of earlier releases store it only in their nodes' settings.
+ */
     private static Optional<Publication> ofSettings(LiveLab lab) {
         var first = lab.lab().nodes().getFirst();
         var conf = lab.driver().place(first).conf();
@@ -65,11 +72,13 @@ public record Publication(String domain, String server) {
         }
     }
 
-    /** Takes the records of the lab's nodes away; says what to do where that cannot be done. */
+    /**
+ * Removes the records of the lab's nodes; on failure, reports the command that removes them.
+ */
     public void withdraw(LiveLab lab, Progress progress) {
         try {
             if (server.equals("system")) {
-                throw new IllegalArgumentException("this machine's resolver takes no updates");
+                throw new IllegalArgumentException("this machine's resolver does not accept updates");
             }
             var zone = NodeRecords.name(domain);
             var provider = new Updates(DnsJava.server(server), zone, Optional.empty());
@@ -80,7 +89,7 @@ public record Publication(String domain, String server) {
         } catch (LabFailure | IllegalArgumentException e) {
             progress.note(String.valueOf(e.getMessage()));
             progress.note(
-                    "records may be left in DNS: `labctl dns-cluster destroy%s` takes them out"
+                    "records may be left in DNS: `labctl dns-cluster destroy%s` removes them"
                             .formatted(flags()));
         }
     }
@@ -91,7 +100,9 @@ public record Publication(String domain, String server) {
                 .reversed();
     }
 
-    /** What to type behind a verb that is about this domain, unless it is the usual one. */
+    /**
+ * The flags that select this domain and server; defaults are omitted.
+ */
     String flags() {
         return (domain.equals("lab.test") ? "" : " --domain " + domain)
                 + (server.equals(USUAL_SERVER) ? "" : " --server " + server);

@@ -16,19 +16,22 @@ import turtlelab.join.cluster.Member;
 import turtlelab.labctl.dns.provider.Provider;
 
 /**
- * Makes the records of a domain what the membership is. What comes, comes address first; what goes,
- * goes services first, and its address only when nobody remembers the services any more.
+ * A reconciler that makes a domain's records match the membership. It adds addresses before SRV records, and removes an address only one TTL after its SRV records.
  */
 public record Sync(Provider provider, String domain, long ttlSeconds, Clock time) {
 
-    /** What was put right. */
+    /**
+ * The records to add and to remove.
+ */
     public record Changes(List<Record> added, List<Record> removed) {
         public boolean none() {
             return added.isEmpty() && removed.isEmpty();
         }
     }
 
-    /** What has to be put right; changes nothing. */
+    /**
+ * Computes the required changes without applying them.
+ */
     public Changes compare(List<Member> members) {
         var present = provider.records();
         var wanted = new ArrayList<Record>();
@@ -41,7 +44,9 @@ public record Sync(Provider provider, String domain, long ttlSeconds, Clock time
         return new Changes(added, removed);
     }
 
-    /** Puts it right. */
+    /**
+ * Applies the changes.
+ */
     public void apply(Changes changes) throws InterruptedException {
         if (!changes.added().isEmpty()) {
             provider.add(changes.added());
@@ -95,7 +100,9 @@ public record Sync(Provider provider, String domain, long ttlSeconds, Clock time
         return !(record instanceof SRVRecord) && record.getName().equals(name);
     }
 
-    /** Our two services, and the hosts that they name; whatever else is there is not ours. */
+    /**
+ * Only the two etcd services and their target hosts are managed.
+ */
     private boolean isOfCluster(Record record, List<Record> present) {
         var server = NodeRecords.name(NodeRecords.SERVER + "." + domain);
         var client = NodeRecords.name(NodeRecords.CLIENT + "." + domain);

@@ -1,4 +1,6 @@
-/** The lab's nodes in DNS: their records, waiting for them, and comparing them with the truth. */
+/**
+ * DNS records of lab nodes: publishing them, waiting for them and checking them against the membership.
+ */
 @NullMarked
 package turtlelab.labctl.dns;
 

@@ -12,10 +12,9 @@ import turtlelab.labctl.lab.BoxSource;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * What machines will really boot from, chosen as the Vagrantfile chooses it.
- *
- * @param name of a box, or of the release that our own image was made of
- * @param isOurs whether Packer has made it
+ * The box that the VMs will boot, selected by the same rules as in the Vagrantfile.
+ * @param name the box, or the release that the Packer image is based on
+ * @param isOurs whether it is the Packer image
  */
 record Box(String name, boolean isOurs) {
     static final String LIBVIRT = "libvirt";
@@ -26,7 +25,9 @@ record Box(String name, boolean isOurs) {
     private static final Pattern DEAD =
             Pattern.compile("centos/[78]|generic/.*|bento/centos-[78].*|.*centos[-/]?stream-?8.*");
 
-    /** That of the environment counts most, then our own image, then that of lab.yaml. */
+    /**
+ * Precedence: {@code LAB_BOX}, then the Packer image, then lab.yaml.
+ */
     static Box of(LiveLab lab, Map<String, String> environment, String provider) {
         var named = environment.get("LAB_BOX");
         if (named != null) {
@@ -69,7 +70,9 @@ record Box(String name, boolean isOurs) {
         return DEAD.matcher(name).matches();
     }
 
-    /** The level of x86-64 that it needs. */
+    /**
+ * The x86-64 microarchitecture level that it requires.
+ */
     int level() {
         if (name.matches(".*centos[-/]?stream-?10.*")) {
             return 3;

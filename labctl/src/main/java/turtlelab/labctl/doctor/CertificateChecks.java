@@ -7,7 +7,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.action.Certify;
 import turtlelab.labctl.lab.room.Finding;
 
-/** Whether the certificates of a secured lab count, and will tomorrow. */
+/**
+ * Doctor checks that the certificates of a TLS lab are valid and not about to expire.
+ */
 record CertificateChecks(LiveLab lab) {
     private static final int SOON_DAYS = 14;
 
@@ -22,7 +24,7 @@ record CertificateChecks(LiveLab lab) {
                         .map(CertificateChecks::finding)
                         .toList();
         return found.isEmpty()
-                ? List.of(Finding.ok("all %d certificates are good".formatted(all.size())))
+                ? List.of(Finding.ok("all %d certificates are valid".formatted(all.size())))
                 : found;
     }
 

@@ -8,9 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A processor as {@code /proc/cpuinfo} tells it.
- *
- * @param flags what it can; empty where nobody says, as on arm64 or macOS
+ * The CPU features listed in {@code /proc/cpuinfo}.
+ * @param flags the feature flags; empty if unknown, as on arm64 or macOS
  */
 record Cpu(Set<String> flags) {
 
@@ -29,7 +28,7 @@ record Cpu(Set<String> flags) {
                             .flatMap(line -> Stream.of(line.replaceFirst(".*:", "").split(" ", -1)))
                             .filter(flag -> !flag.isEmpty())
                             .collect(Collectors.toSet()));
-        } catch (IOException _) { // not a Linux
+        } catch (IOException _) { // not Linux
             return new Cpu(Set.of());
         }
     }
@@ -38,12 +37,16 @@ record Cpu(Set<String> flags) {
         return !flags.isEmpty();
     }
 
-    /** Whether it can carry virtual machines (Intel VT-x or AMD-V), and the firmware lets it. */
+    /**
+ * Whether hardware virtualization (Intel VT-x or AMD-V) is present and enabled in the firmware.
+ */
     boolean virtualises() {
         return flags.contains("vmx") || flags.contains("svm");
     }
 
-    /** The highest level of x86-64 (1 to 3) that it reaches. */
+    /**
+ * The highest x86-64 level (1 to 3) that it supports.
+ */
     int level() {
         if (!flags.containsAll(LEVEL_2)) {
             return 1;

@@ -10,7 +10,9 @@ import turtlelab.labctl.dns.Behind;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.room.Finding;
 
-/** Whether a lab that finds itself by DNS found itself as one cluster. */
+/**
+ * Doctor checks that a lab with DNS discovery bootstrapped as a single cluster.
+ */
 record DnsChecks(LiveLab lab) {
     private static final Duration LIMIT = Duration.ofSeconds(2);
 

@@ -8,10 +8,14 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lab.room.Finding;
 
-/** All checks of a lab and its machine; changes nothing. */
+/**
+ * A runner of all read-only checks of a lab and its machine.
+ */
 public record Doctor(LiveLab lab, Programs programs, Map<String, String> environment) {
 
-    /** What was found, in the order of the checks. */
+    /**
+ * Returns the findings in the order of the checks.
+ */
     public List<Finding> examine() {
         var findings = new ArrayList<Finding>();
         findings.addAll(new MachineChecks(lab).findings());

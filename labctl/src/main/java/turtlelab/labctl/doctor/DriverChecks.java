@@ -12,7 +12,9 @@ import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.room.Finding;
 
-/** Whether this machine can have the places that the lab's driver makes, and their network. */
+/**
+ * Doctor checks that the driver's prerequisites are met and its network is free.
+ */
 record DriverChecks(LiveLab lab, Map<String, String> environment) {
 
     List<Finding> findings() {
@@ -25,14 +27,16 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                 Drivers.lacking(driver, environment)
                         .map(lacking -> split(driver, lacking))
                         .orElseGet(
-                                () -> Finding.ok("driver " + driver + ": its programs are here")));
+                                () -> Finding.ok("driver " + driver + ": its programs are installed")));
         if (lab.folder().raised().isEmpty() && !lab.driver().findsNodes()) {
             findings.add(network());
         }
         return findings;
     }
 
-    /** Drivers say "what is wrong: what cures it". */
+    /**
+ * Drivers report in the form "problem: fix".
+ */
     private static Finding split(String driver, String lacking) {
         int colon = lacking.lastIndexOf(": ");
         return colon < 0
@@ -50,7 +54,7 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
                 .map(
                         link ->
                                 Finding.problem(
-                                        "%s: this machine is on it already, by its link %s"
+                                        "%s: already in use by interface %s"
                                                 .formatted(what, link),
                                         "take down the lab that has it, or choose other vm"
                                                 + " addresses in lab.yaml"))

@@ -9,7 +9,9 @@ import turtlelab.labctl.lab.room.Finding;
 import turtlelab.labctl.lab.room.Labelled;
 import turtlelab.labctl.lab.room.Supplies;
 
-/** Whether this machine has what a lab needs: Java, disk, memory, file descriptors. */
+/**
+ * Doctor checks of the host's Java version, disk, memory and file descriptors.
+ */
 record MachineChecks(LiveLab lab) {
 
     private static final int LEAST_JAVA = 25;
@@ -23,7 +25,9 @@ record MachineChecks(LiveLab lab) {
         return List.of(java(), supplies.disk(idle), memory, files());
     }
 
-    /** It has taken what it needs. */
+    /**
+ * A running node already holds its resources.
+ */
     private boolean runsHere(NodeSpec node) {
         return new Addresses(lab).isHere(node) && lab.process(node).isPresent();
     }
@@ -34,7 +38,7 @@ record MachineChecks(LiveLab lab) {
                 ? Finding.ok("Java " + version)
                 : Finding.problem(
                         "Java " + version + " is too old",
-                        "install a Java %d, or point TURTLE_JAVA_HOME at one"
+                        "install Java %d, or point TURTLE_JAVA_HOME at it"
                                 .formatted(LEAST_JAVA));
     }
 

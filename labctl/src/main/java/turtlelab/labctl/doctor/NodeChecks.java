@@ -10,7 +10,9 @@ import turtlelab.labctl.lab.room.Addresses;
 import turtlelab.labctl.lab.room.Finding;
 import turtlelab.labctl.lab.room.Leftovers;
 
-/** Whether each node can live where it shall, and whether it does if it was raised. */
+/**
+ * Doctor checks that each node's address is available and, once the lab exists, that the node is healthy.
+ */
 record NodeChecks(LiveLab lab) {
 
     List<Finding> findings() {
@@ -22,7 +24,7 @@ record NodeChecks(LiveLab lab) {
         if (lab.folder().raised().isPresent()) {
             reports().stream().map(NodeChecks::health).forEach(findings::add);
         } else {
-            findings.add(Finding.note("no lab is raised", "labctl up"));
+            findings.add(Finding.note("no lab exists", "labctl up"));
         }
         return findings;
     }

@@ -6,7 +6,9 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lab.room.Finding;
 
-/** Whether the programs that the lab runs, and those one wants beside it, are there. */
+/**
+ * Doctor checks that the engine and the optional etcd tools are installed.
+ */
 record ProgramChecks(Engine engine, Programs programs) {
 
     List<Finding> findings() {
@@ -38,7 +40,7 @@ record ProgramChecks(Engine engine, Programs programs) {
                 .orElseGet(
                         () ->
                                 Finding.note(
-                                        "no etcdctl of etcd's own",
+                                        "upstream etcdctl is not installed",
                                         "use labctl ctl, or apt install etcd-client"));
     }
 }

@@ -2,13 +2,17 @@ package turtlelab.labctl.doctor;
 
 import java.util.regex.Pattern;
 
-/** A range of IPv4 addresses as {@code ADDRESS/21}. */
+/**
+ * An IPv4 range in CIDR notation, such as {@code ADDRESS/21}.
+ */
 record Range(long first, int length) {
 
     private static final Pattern WRITTEN = Pattern.compile("([0-9.]{7,15})/([0-9]{1,2})");
     private static final int BITS = 32;
 
-    /** Whether one of the ranges in this line has the address. */
+    /**
+ * Whether any range in this line contains the address.
+ */
     static boolean anyOf(String line, String address) {
         return WRITTEN.matcher(line)
                 .results()

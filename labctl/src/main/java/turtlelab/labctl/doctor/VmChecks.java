@@ -22,10 +22,8 @@ import turtlelab.labctl.lab.room.Finding;
 import turtlelab.labctl.render.Sizes;
 
 /**
- * Whether virtual machines can be made here: what the driver {@code vagrant} needs beyond its
- * programs.
- *
- * @param root where {@code /proc} and {@code /etc} are
+ * Doctor checks of what the {@code vagrant} driver needs to create VMs, apart from its programs.
+ * @param root the parent of {@code /proc} and {@code /etc}
  */
 record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
 
@@ -37,7 +35,9 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
 
     private static final Pattern VIRTUALBOX_WITHOUT_V3 = Pattern.compile("(?m)^([0-6]|7[.]0)[.]");
 
-    /** The addresses that VirtualBox allows its host-only networks unless told otherwise. */
+    /**
+ * The addresses that VirtualBox allows for host-only networks by default.
+ */
     private static final Pattern HOST_ONLY = Pattern.compile("192\\.168\\.(5[6-9]|6[0-3])\\..*");
 
     List<Finding> findings() {
@@ -60,7 +60,9 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         return Tools.lacking(environment, program).isEmpty();
     }
 
-    /** The provider that vagrant will take. */
+    /**
+ * The provider that Vagrant will use.
+ */
     private String chosen() {
         var preferred =
                 environment.getOrDefault(
@@ -76,13 +78,13 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
             return has("VBoxManage")
                     ? Finding.ok("provider: VirtualBox")
                     : Finding.problem(
-                            "provider: VirtualBox (VBoxManage) is not here",
+                            "provider: VirtualBox (VBoxManage) is not installed",
                             "install it, or unset VAGRANT_DEFAULT_PROVIDER");
         }
         return has("virsh")
                 ? Finding.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)")
                 : Finding.problem(
-                        "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is here",
+                        "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is installed",
                         "install VirtualBox, or apt install vagrant-libvirt libvirt-daemon-system");
     }
 
@@ -100,12 +102,12 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
                             "VAGRANT_DEFAULT_PROVIDER=libvirt");
         }
         if (!cpu.isKnown()) {
-            return Finding.note("this system does not tell whether it virtualises", "");
+            return Finding.note("cannot detect hardware virtualization on this system", "");
         }
         return cpu.virtualises()
-                ? Finding.ok("the processor carries virtual machines")
+                ? Finding.ok("the CPU supports hardware virtualization")
                 : Finding.problem(
-                        "the processor carries no virtual machines (neither vmx nor svm)"
+                        "the CPU lacks hardware virtualization (neither vmx nor svm)"
                                 + (Files.exists(root.resolve("dev/kvm"))
                                         ? ", though there is a /dev/kvm"
                                         : ""),
@@ -121,15 +123,15 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         long needed = lab.lab().nodes().size() * Long.parseLong(asked) * MIB;
         var free = available();
         if (free.isEmpty()) {
-            return Finding.note("machines want %s of memory".formatted(Sizes.of(needed)), "");
+            return Finding.note("machines need %s of memory".formatted(Sizes.of(needed)), "");
         }
         var what =
-                "memory: machines want %s, %s available"
+                "memory: machines need %s, %s available"
                         .formatted(Sizes.of(needed), Sizes.of(free.getAsLong()));
         return free.getAsLong() >= needed
                 ? Finding.ok(what)
                 : Finding.problem(
-                        what, "end other programs, raise fewer machines, or LAB_MEMORY=768");
+                        what, "close other programs, create fewer machines, or LAB_MEMORY=768");
     }
 
     private OptionalLong available() {
@@ -137,7 +139,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
             return lines.filter(line -> line.startsWith("MemAvailable:"))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("[^0-9]", "")) * 1024)
                     .findFirst();
-        } catch (IOException _) { // not a Linux
+        } catch (IOException _) { // not Linux
             return OptionalLong.empty();
         }
     }
@@ -146,7 +148,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         var box = Box.of(lab, environment, chosen());
         if (box.isDead()) {
             return Finding.problem(
-                    "box %s: nobody keeps it any more".formatted(box.name()),
+                    "box %s: no longer maintained".formatted(box.name()),
                     "box: centos/stream10 in lab.yaml, or LAB_BOX");
         }
         if (box.isUnpublished()) {
@@ -157,7 +159,7 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         var tooOld = isEmulated() ? emulatedLevel(box) : level(box.name(), box.level());
         var what =
                 box.isOurs()
-                        ? "image: the one that Packer made (packer/output)"
+                        ? "image: built by Packer (packer/output)"
                         : "image: box %s; `vagrant up` installs the programs".formatted(box.name());
         return tooOld.or(() -> virtualBoxLevel(box)).orElse(Finding.ok(what));
     }
@@ -197,7 +199,9 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         }
     }
 
-    /** The Vagrantfile asks for a processor of level 3; an old QEMU leaves AVX out of it. */
+    /**
+ * The Vagrantfile requests an x86-64-v3 CPU, but old QEMU versions omit AVX.
+ */
     private Optional<Finding> emulatedLevel(Box box) {
         if (box.level() < 3 || !has(QEMU)) {
             return Optional.empty();
@@ -218,14 +222,16 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         }
         return Optional.of(
                 Finding.problem(
-                        "box %s needs a processor of x86-64-v%d, this one reaches v%d"
+                        "box %s needs an x86-64-v%d CPU, this one supports v%d"
                                 .formatted(box, needed, cpu.level()),
                         cpu.level() == 2
                                 ? "LAB_BOX=centos/stream9"
                                 : "another machine, or --driver local"));
     }
 
-    /** VirtualBox lets the host be on few networks; all others are made closed to it. */
+    /**
+ * VirtualBox allows few ranges for host-only networks; the host cannot reach any other network.
+ */
     private Optional<Finding> virtualBoxNetwork() {
         var address = lab.lab().nodes().getFirst().vm();
         if (!chosen().equals(Box.VIRTUALBOX)) {
@@ -234,10 +240,10 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         if (!HOST_ONLY.matcher(address).matches()) {
             return Optional.of(
                     Finding.note(
-                            "VirtualBox: the network of %s is closed to this machine; client ports"
+                            "VirtualBox: the network of %s is unreachable from this host; client ports"
                                             .formatted(address)
                                     + " are forwarded",
-                            "LAB_NET=192.168.56 makes one that is not"));
+                            "LAB_NET=192.168.56 creates a reachable one"));
         }
         return Optional.of(allowed(root.resolve("etc/vbox/networks.conf"), address));
     }

@@ -1,4 +1,6 @@
-/** Looks for what keeps a lab from working on this machine, and says what cures it. */
+/**
+ * Checks that diagnose why a lab cannot run on this machine and suggest a fix.
+ */
 @NullMarked
 package turtlelab.labctl.doctor;
 

@@ -21,12 +21,16 @@ import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Membership;
 
-/** Looks at the cluster before a fault is struck: who is meant, and whether a majority is left. */
+/**
+ * The checks before a fault is injected: which nodes its roles refer to, and whether a quorum remains.
+ */
 record Aim(LiveLab lab, Climate climate) {
 
     private static final Duration ELECTION = Duration.ofSeconds(20);
 
-    /** Roles go to members only. Voters that run and have no fault come first. */
+    /**
+ * Only members get roles. Running voters without a fault come first.
+ */
     Cast cast(Wish wish) throws InterruptedException {
         var names = lab.lab().nodes().stream().map(NodeSpec::name);
         if (!wish.needsLeader()) {
@@ -52,8 +56,8 @@ record Aim(LiveLab lab, Climate climate) {
     }
 
     /**
-     * Unlike a look at their health, this does not wait for those who are cut off from the others.
-     */
+ * Uses the status call, which unlike a health check does not block on isolated nodes.
+ */
     private String leader(List<String> running) throws InterruptedException {
         for (var deadline = Deadline.in(ELECTION, lab.time());
                 !running.isEmpty() && !deadline.isOver(); ) {
@@ -75,13 +79,12 @@ record Aim(LiveLab lab, Climate climate) {
         }
         throw new LabFailure(
                 LabFailure.Kind.UNHEALTHY,
-                "no node leads now: name the nodes, or see `labctl status`");
+                "there is no leader: name the nodes, or see `labctl status`");
     }
 
     /**
-     * Data are asked about even where the quorum is lost already: healing would not bring them
-     * back.
-     */
+ * A fault that damages data is refused even if quorum is already lost, since healing cannot restore the data.
+ */
     void checkQuorum(Fault fault) throws InterruptedException {
         var nodes = running().stream().map(lab.lab()::node).toList();
         var membership = newestMembership(nodes);
@@ -96,14 +99,13 @@ record Aim(LiveLab lab, Climate climate) {
         boolean damages = fault.kind().effect() == Kind.Effect.DAMAGE;
         if (left < quorum && (damages || climate.largestParty(running) >= quorum)) {
             throw new QuorumAtStake(
-                    ("%s takes the quorum: %d of %d voters would be"
-                                    + " left together, and it takes %d to write.%s")
+                    ("%s would break the quorum: %d of %d voters would stay connected, and writes need %d.%s")
                             .formatted(
                                     fault.words(),
                                     left,
                                     voters,
                                     quorum,
-                                    damages ? " Data may be lost for good." : ""));
+                                    damages ? " Data may be lost permanently." : ""));
         }
     }
 

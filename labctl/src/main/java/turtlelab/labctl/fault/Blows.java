@@ -24,10 +24,14 @@ import turtlelab.labctl.lab.action.Replace;
 import turtlelab.labctl.lab.action.Start;
 import turtlelab.labctl.render.Progress;
 
-/** What is done to processes and files once when a fault begins, and once when it ends. */
+/**
+ * The one-time actions on processes and files when a fault is injected and when it is healed.
+ */
 record Blows(LiveLab lab, Progress progress) {
 
-    /** A node whose disk has failed just now takes a moment to end. */
+    /**
+ * A node whose disk has just failed takes a moment to exit.
+ */
     private static final Duration DYING = Duration.ofSeconds(1);
 
     void strike(Fault fault) throws InterruptedException {
@@ -38,7 +42,7 @@ record Blows(LiveLab lab, Progress progress) {
         }
         if (effect == Kind.Effect.DEATH || effect == Kind.Effect.DAMAGE) {
             InParallel.forEach(
-                    nodes, node -> lab.signal(node, Signal.KILL)); // all in the same moment
+                    nodes, node -> lab.signal(node, Signal.KILL)); // all at the same time
             for (var node : nodes) {
                 new Kill(lab, node).strike();
                 damage(fault.kind(), node);
@@ -118,13 +122,15 @@ record Blows(LiveLab lab, Progress progress) {
                         () -> dead.stream().allMatch(it -> lab.process(it).isEmpty()));
         dead.removeIf(node -> lab.process(node).isPresent());
         if (!rest.weather().isEmpty()) {
-            InParallel.forEach(dead, lab::launch); // they may have no way to be healthy
+            InParallel.forEach(dead, lab::launch); // link faults may keep them unhealthy
         } else if (!dead.isEmpty()) {
             new Start(lab, progress, limit()).run(dead);
         }
     }
 
-    /** One that has forgotten what it promised must not vote: it comes back as a new member. */
+    /**
+ * A node that lost its votes or log entries must not vote, so it rejoins as a new member.
+ */
     private void replace(List<NodeSpec> nodes, Climate rest) throws InterruptedException {
         for (var node : nodes) {
             for (var other : rest.faults()) {

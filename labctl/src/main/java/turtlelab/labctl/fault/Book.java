@@ -18,7 +18,7 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.Lodge;
 
 /**
- * The file of a lab's faults, which every labctl and the warden share, and the warden's receipt.
+ * The file of a lab's desired faults, shared by all labctl processes and the fault daemon, and the daemon's acknowledgement of it.
  */
 public final class Book {
 
@@ -28,18 +28,16 @@ public final class Book {
     private final Path receipt;
 
     /**
-     * What it says.
-     *
-     * @param edition one more for each change
-     * @param lastId no two faults of a lab have one
-     */
+ * The contents of the file.
+ * @param edition the version, incremented on each change
+ * @param lastId the highest fault ID so far; IDs are never reused
+ */
     public record Page(long edition, int lastId, List<Fault> faults) {}
 
     /**
-     * The warden has acted on an edition.
-     *
-     * @param problem what it could not do, and tries on; empty when all is done
-     */
+ * The fault daemon's acknowledgement of a version.
+ * @param problem the error that it keeps retrying; empty if everything is applied
+ */
     public record Receipt(long edition, String problem) {}
 
     public Book(Lodge lodge) {
@@ -47,12 +45,16 @@ public final class Book {
         receipt = lodge.path().resolve("receipt.json");
     }
 
-    /** The time of the book: the one clock that all its readers share. */
+    /**
+ * Wall-clock time in milliseconds, the only clock that all readers of the file share.
+ */
     public static long now() {
         return Instant.now().toEpochMilli();
     }
 
-    /** What its faults come to now. */
+    /**
+ * The combined effect of the faults now.
+ */
     public Climate climate() {
         return new Climate(read().faults(), now());
     }
@@ -65,7 +67,9 @@ public final class Book {
         return read().faults().stream().anyMatch(it -> it.isDueAt(now()));
     }
 
-    /** For who has the turn; returns the new edition. */
+    /**
+ * Updates the faults and returns the new version. The caller must hold the fault lock.
+ */
     long change(UnaryOperator<Stream<Fault>> change) {
         var old = read();
         var faults = change.apply(old.faults().stream()).toList();

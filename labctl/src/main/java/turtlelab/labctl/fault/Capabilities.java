@@ -4,7 +4,9 @@ import turtlelab.drivers.api.Capability;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Whether a lab's driver allows a fault at all. */
+/**
+ * A check that a lab's driver has the capability that a fault needs.
+ */
 final class Capabilities {
 
     private Capabilities() {}

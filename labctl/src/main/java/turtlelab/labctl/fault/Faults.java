@@ -19,9 +19,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Strikes and heals the faults of a lab. Each stands in the {@link Book} before anything is done,
- * and until all of it is undone, so whoever is killed in between leaves nothing that nobody knows.
- * One thread of a process may strike and heal.
+ * A service that injects and heals the faults of a lab. A fault is in the {@link Book} from before its first effect until it is fully undone, so a crash in between leaves no untracked fault. Only one thread per process may inject and heal.
  */
 public final class Faults {
 
@@ -41,7 +39,9 @@ public final class Faults {
         this.blows = new Blows(lab, progress);
     }
 
-    /** The oldest first; without the hidden ones. */
+    /**
+ * The active faults, oldest first, without the hidden ones.
+ */
     public List<Fault> inForce() {
         return book.read().faults().stream()
                 .filter(it -> !it.hidden() && !blows.isUndone(it))
@@ -49,15 +49,16 @@ public final class Faults {
     }
 
     /**
-     * Returns when the fault is in force.
-     *
-     * @param force whether it may take the quorum; else that is a {@link QuorumAtStake}
-     */
+ * Injects a fault and returns once it is active.
+ * @param force whether it may break the quorum; otherwise that throws {@link QuorumAtStake}
+ */
     public Fault add(Wish wish, boolean force) throws InterruptedException {
         return add(wish, force, UnaryOperator.identity());
     }
 
-    /** Strikes a fault that no list shows, and that is healed only by who can name it. */
+    /**
+ * Injects a fault that is not listed, and is healed only when named.
+ */
     public void hide(Wish wish) throws InterruptedException {
         var _ = add(wish, true, Fault::hide);
     }
@@ -102,7 +103,9 @@ public final class Faults {
         }
     }
 
-    /** What the warden could not bring about is no fault; what is half done stays to be healed. */
+    /**
+ * Removes a fault that the daemon could not apply; other partly applied faults stay until healed.
+ */
     private void takeBack(Fault fault) {
         if (fault.kind().needsWarden()) {
             book.change(all -> all.filter(it -> it.id() != fault.id()));
@@ -125,12 +128,16 @@ public final class Faults {
         }
     }
 
-    /** Heals those whose time is up. One that cannot be healed stays listed with the reason. */
+    /**
+ * Heals the expired faults. One that cannot be healed stays listed with the reason.
+ */
     public void healOverdue() throws InterruptedException {
         heal(_ -> false);
     }
 
-    /** Heals those that were struck here, be it half-way. */
+    /**
+ * Heals the faults that this instance injected, even partly.
+ */
     public void healOwn() throws InterruptedException {
         heal(it -> own.contains(it.id()));
     }
@@ -202,7 +209,7 @@ public final class Faults {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
                     problem.isEmpty()
-                            ? "the lab's warden does not answer: see " + lab.lodge().log()
+                            ? "the lab's fault daemon does not respond: see " + lab.lodge().log()
                             : problem);
         }
     }

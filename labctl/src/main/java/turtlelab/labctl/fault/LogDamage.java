@@ -8,14 +8,16 @@ import java.nio.file.Path;
 import java.util.Comparator;
 
 /**
- * Spoils the newest file of a stopped node's log. Both engines keep zeros behind its last record.
+ * A tool that corrupts the newest WAL segment of a stopped node. Both engines pad it with zeros after the last record.
  */
 record LogDamage(Path data) {
 
     private static final int TAIL = 16;
     private static final int BLOCK = 1 << 16;
 
-    /** In the middle, where it cannot be taken for the trace of a crash. */
+    /**
+ * Flips a byte in the middle, where it cannot be mistaken for a torn write.
+ */
     void flipByte() throws IOException {
         try (var log = newest()) {
             long place = Math.max(0, end(log, end(log, log.length()) / 2) - 1); // not in padding
@@ -26,7 +28,9 @@ record LogDamage(Path data) {
         }
     }
 
-    /** As if the last write had been torn. */
+    /**
+ * Simulates a torn last write.
+ */
     void cutTail() throws IOException {
         try (var log = newest()) {
             log.seek(Math.max(0, end(log, log.length()) - TAIL));
@@ -46,7 +50,9 @@ record LogDamage(Path data) {
         }
     }
 
-    /** Behind the last byte before a place that is not zero. */
+    /**
+ * The offset after the last non-zero byte before the given offset.
+ */
     private static long end(RandomAccessFile log, long before) throws IOException {
         var block = new byte[BLOCK];
         for (long to = before; to > 0; to -= BLOCK) {

@@ -11,10 +11,14 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Relayed;
 
-/** Which faults a lab's driver and engine allow. */
+/**
+ * The faults that a lab's driver and engine support.
+ */
 public record Means(LiveLab lab) {
 
-    /** Where a kind is possible, as a phrase. */
+    /**
+ * A phrase that names where a fault kind is supported.
+ */
     public static String where(Kind kind) {
         return switch (kind.effect()) {
             case DROP -> "every driver, but docker only as root and with nft";
@@ -46,12 +50,14 @@ public record Means(LiveLab lab) {
         return has(Capability.FIREWALL);
     }
 
-    /** Why the lab as it runs now cannot have this fault, with what can. */
+    /**
+ * Why the running lab does not support this fault, and what would.
+ */
     public Optional<String> objection(Wish wish) {
         var kind = wish.kind();
         if (!allow(kind)) {
             return Optional.of(
-                    "%s is not possible with %s on the driver %s; it is with %s"
+                    "%s is not possible with %s on the driver %s; it works with %s"
                             .formatted(
                                     wish.spelling(),
                                     lab.lab().engine(),
@@ -76,7 +82,9 @@ public record Means(LiveLab lab) {
                                                 needed));
     }
 
-    /** Throws a {@link LabFailure} for what is known to be wrong with a wish, whoever leads. */
+    /**
+ * Throws a {@link LabFailure} if the spec is invalid or unsupported regardless of who leads.
+ */
     public void require(Wish wish) {
         new Cast(lab.lab().nodes().stream().map(NodeSpec::name).toList()).checkNames(wish);
         var objection = objection(wish);

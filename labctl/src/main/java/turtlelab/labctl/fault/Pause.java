@@ -10,21 +10,24 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 
 /**
- * Lets a node's daemon stand still with SIGSTOP, as a long garbage collection or a frozen virtual
- * machine would: its sockets stay open, and when it goes on it does not know that time has passed.
+ * A fault that suspends a node's daemon with SIGSTOP, like a long GC pause or a frozen VM: its sockets stay open, and it resumes unaware that time has passed.
  */
 public record Pause(LiveLab lab, NodeSpec node) {
 
     private static final Duration PAUSE = Duration.ofMillis(5);
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
-    /** Returns when the daemon stands still. */
+    /**
+ * Returns once the daemon is suspended.
+ */
     public void strike() throws InterruptedException {
         Capabilities.require(lab, Capability.PAUSE);
         signalUntil(Signal.STOP, true);
     }
 
-    /** Returns when the daemon goes on; at once when there is none. */
+    /**
+ * Returns once the daemon has resumed, or immediately if none runs.
+ */
     public void heal() throws InterruptedException {
         signalUntil(Signal.CONT, false);
     }
@@ -37,7 +40,7 @@ public record Pause(LiveLab lab, NodeSpec node) {
         if (!done) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "%s takes no notice of SIG%s".formatted(node.name(), signal));
+                    "%s did not react to SIG%s".formatted(node.name(), signal));
         }
     }
 

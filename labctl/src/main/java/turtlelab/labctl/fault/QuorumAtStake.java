@@ -2,14 +2,16 @@ package turtlelab.labctl.fault;
 
 import turtlelab.drivers.exec.LabFailure;
 
-/** A fault was not struck, since no majority would be left. */
+/**
+ * An exception for a fault that was refused because it would leave no quorum.
+ */
 public final class QuorumAtStake extends LabFailure {
     private static final long serialVersionUID = 1;
 
     private final String warning;
 
     QuorumAtStake(String warning) {
-        super(LabFailure.Kind.REFUSED, warning + " Say --force if you mean it.");
+        super(LabFailure.Kind.REFUSED, warning + " Pass --force to inject it anyway.");
         this.warning = warning;
     }
 

@@ -11,11 +11,13 @@ import turtlelab.join.base.Deadline;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The right to strike and heal, which one has at a time. It ends with its process at the latest.
+ * An exclusive file lock for injecting and healing faults. It is released at the latest when its process exits.
  */
 record Turn(FileChannel lock) implements AutoCloseable {
 
-    /** Healing may have to wait for a machine's start. */
+    /**
+ * Healing may have to wait for a machine to boot.
+ */
     private static final Duration LIMIT = Duration.ofMinutes(10);
 
     static Turn await(LiveLab lab) throws InterruptedException {
@@ -36,8 +38,7 @@ record Turn(FileChannel lock) implements AutoCloseable {
         }
         throw new LabFailure(
                 LabFailure.Kind.RACE,
-                "another labctl has been striking or healing for ten minutes: end it, and repeat"
-                        + " this");
+                "another labctl has held the fault lock for ten minutes: stop it and retry");
     }
 
     @Override

@@ -1,4 +1,6 @@
-/** What can be done to a node on purpose; each fault knows how to heal itself. */
+/**
+ * Injection and healing of faults on a lab's nodes.
+ */
 @NullMarked
 package turtlelab.labctl.fault;
 

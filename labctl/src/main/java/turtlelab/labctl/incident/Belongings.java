@@ -8,9 +8,13 @@ import turtlelab.labctl.incident.shop.Order;
 import turtlelab.labctl.incident.shop.Store;
 import turtlelab.labctl.lab.LiveLab;
 
-/** What a user would lose with the lab that stands. */
+/**
+ * A check of what the user would lose if the existing lab were replaced.
+ */
 public record Belongings(LiveLab lab) {
-    /** Why the lab should stay, as a phrase; empty when nothing of worth is in it. */
+    /**
+ * A phrase that says why the lab should be kept; empty if it holds nothing of value.
+ */
     public Optional<String> worth() throws InterruptedException {
         var dossier = new Dossier(lab.folder());
         if (dossier.isAtHome()) {
@@ -26,7 +30,7 @@ public record Belongings(LiveLab lab) {
                         .flatMap(Optional::stream)
                         .toList();
         if (counts.isEmpty()) {
-            return Optional.of("this lab does not say whether it holds keys of yours");
+            return Optional.of("this lab does not respond, and may hold keys of yours");
         }
         return counts.stream()
                 .filter(it -> it > 0)
@@ -34,7 +38,9 @@ public record Belongings(LiveLab lab) {
                 .map(_ -> "this lab holds keys of yours");
     }
 
-    /** All are counted first, so that an order that comes meanwhile is not taken for foreign. */
+    /**
+ * Counts the total first, so that a concurrent order is not mistaken for a user's key.
+ */
     private static Optional<Long> foreignKeys(NodeClient node, boolean isShop) {
         var store = new Store(node);
         var all = store.count("");

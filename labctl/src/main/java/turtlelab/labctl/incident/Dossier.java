@@ -18,8 +18,7 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.commands.CommandLog;
 
 /**
- * What is written down of a lab's incident. That of an open one is in {@code incident.d} and
- * outlives {@code down}, or a new lab would be a way out; that of the last one goes with the lab.
+ * The stored state of a lab's incident. An open incident is in {@code incident.d} and survives {@code down}, so that a new lab does not resolve it; the last closed one is deleted with the lab.
  */
 public final class Dossier {
     private static final String LAST = "incident.json";
@@ -35,7 +34,9 @@ public final class Dossier {
         return folder;
     }
 
-    /** The folder of an open incident, which also holds the shop's books. */
+    /**
+ * The directory of an open incident, which also holds the shop's order log and cache.
+ */
     Path path() {
         return folder.path().resolve("incident.d");
     }
@@ -44,12 +45,16 @@ public final class Dossier {
         return new CommandLog(folder, "incident");
     }
 
-    /** Whether an incident is open, be its lab gone or not. */
+    /**
+ * Whether an incident is open, even if its lab is gone.
+ */
     public boolean isOpen() {
         return Files.exists(file());
     }
 
-    /** Whether one is open in the very lab that it was staged in. */
+    /**
+ * Whether an incident is open and this is the lab that it was set up in.
+ */
     public boolean isAtHome() {
         return isOpen() && hasMadeTheLab();
     }
@@ -62,12 +67,16 @@ public final class Dossier {
         return Slip.read(file()).map(it -> parse(it, Shift.class));
     }
 
-    /** The last one that has ended in this lab. */
+    /**
+ * The last incident that was closed in this lab.
+ */
     public Optional<Account> last() {
         return folder.kept(LAST).map(it -> parse(it, Account.class));
     }
 
-    /** Makes room for the books of a new one. */
+    /**
+ * Creates the directory for a new incident.
+ */
     void prepare() {
         try {
             Files.createDirectories(path());
@@ -93,7 +102,9 @@ public final class Dossier {
         discard();
     }
 
-    /** Ends the canary, and forgets the open incident or what a broken start has left. */
+    /**
+ * Stops the canary, and deletes the open incident or the remains of a failed start.
+ */
     public void discard() throws InterruptedException {
         if (Files.exists(path())) {
             new Perch(folder).dismiss();

@@ -22,12 +22,18 @@ import turtlelab.labctl.incident.shop.Order;
 import turtlelab.labctl.incident.shop.Perch;
 import turtlelab.labctl.lab.LiveLab;
 
-/** An open incident, and what its learner can ask for. */
+/**
+ * A session of an open incident, with the operations available to the learner.
+ */
 public final class Duty {
-    /** So long the canary sings, and seconds without service count. */
+    /**
+ * How long the canary runs and downtime is counted.
+ */
     static final Duration LONGEST = Duration.ofHours(1);
 
-    /** Of a canary that is needed once more after that. */
+    /**
+ * The lifetime of a canary that is needed again after that.
+ */
     private static final Duration ENCORE = Duration.ofMinutes(1);
 
     private static final Duration RECOVERY = Duration.ofSeconds(45);
@@ -35,7 +41,9 @@ public final class Duty {
     private static final Duration PAUSE = Duration.ofMillis(500);
     private static final int MOST_STEPS = 1_000;
 
-    /** Of a command of the solution, which may meet an election. */
+    /**
+ * Attempts per solution command, which may run into an election.
+ */
     private static final int TRIES = 2;
 
     private static final String GONE =
@@ -52,15 +60,16 @@ public final class Duty {
     }
 
     /**
-     * The one that is open, if one is.
-     *
-     * @param lab as it is raised at each moment
-     */
+ * The session of the open incident, if any.
+ * @param lab supplies the lab that currently exists
+ */
     public static Optional<Duty> of(Dossier dossier, Supplier<Optional<LiveLab>> lab) {
         return dossier.open().map(it -> new Duty(dossier, lab, it));
     }
 
-    /** How it stands now. */
+    /**
+ * The current report.
+ */
     public Account account() {
         long millis = Math.max(0, Book.now() - shift.began());
         var acknowledged = ledger().orders().stream().map(it -> it.at() - shift.began()).toList();
@@ -74,7 +83,9 @@ public final class Duty {
         return new Account(shift, millis, outages, steps, Account.State.OPEN, 0);
     }
 
-    /** What the shop sees, in sentences. A canary that has died in its own lab starts again. */
+    /**
+ * The shop's view, as sentences. Restarts a dead canary in the incident's own lab.
+ */
     public List<String> gauges() throws InterruptedException {
         if (dossier.isAtHome() && left().isPositive()) {
             wakeCanary();
@@ -99,13 +110,17 @@ public final class Duty {
         return Printable.line(text.substring(0, Math.min(text.length(), 40)));
     }
 
-    /** Takes one more hint, if there is one; returns all that were taken. */
+    /**
+ * Reveals the next hint, if any; returns all hints revealed so far.
+ */
     public List<String> hint() {
         save(shift.hinted(Book.now()));
         return shift.hints();
     }
 
-    /** Ends it when all is well; else returns the sentence that says why not. */
+    /**
+ * Closes the incident if it is repaired; otherwise returns a sentence that says why not.
+ */
     public Optional<String> finish() throws InterruptedException {
         var found = examine(SECOND_LOOK);
         if (found.isPassed()) {
@@ -119,7 +134,9 @@ public final class Duty {
         return Optional.of(sentence);
     }
 
-    /** Ends it as it is. A repair that has lost writes still counts as one. */
+    /**
+ * Closes the incident in its current state. A repair that lost writes still counts as a repair.
+ */
     public Account giveUp() throws InterruptedException {
         var found = examine(Duration.ZERO);
         var state = found.trouble().isEmpty() ? Account.State.REPAIRED : Account.State.GIVEN_UP;
@@ -128,7 +145,9 @@ public final class Duty {
         return account;
     }
 
-    /** Plays the solution, which forfeits the points; returns what is still wrong after it. */
+    /**
+ * Runs the solution, which forfeits the points; returns what is still wrong afterwards.
+ */
     public Optional<String> solve(Verbs verbs) throws InterruptedException {
         var scene = scene();
         if (scene.isPresent()) {
@@ -145,7 +164,9 @@ public final class Duty {
         return found.isPassed() ? Optional.empty() : Optional.of(found.sentence(ledger().file()));
     }
 
-    /** Looks again for so long while something is wrong: a repair takes a moment to work. */
+    /**
+ * Repeats the check until it finds no problem or times out, since a repair takes a moment.
+ */
     private Examination examine(Duration patience) throws InterruptedException {
         var scene = scene();
         if (scene.isEmpty()) {
@@ -171,7 +192,9 @@ public final class Duty {
         }
     }
 
-    /** As a lab has that was raised from a snapshot of the incident's. */
+    /**
+ * True also for a lab restored from a snapshot of the incident's lab.
+ */
     private static boolean hasShop(Scene scene) {
         return scene.store(scene.other()).count(Order.PREFIX).orElse(0L) > 0;
     }

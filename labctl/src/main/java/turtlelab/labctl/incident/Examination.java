@@ -13,11 +13,9 @@ import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.lab.look.NodeReport;
 
 /**
- * Whether an incident is over.
- *
- * @param trouble the first thing that is wrong with the service, as a sentence that does not name
- *     the cause
- * @param lost acknowledged orders that a healthy node lacks; looked for only without other trouble
+ * The result of checking whether an incident is repaired.
+ * @param trouble the first service problem, as a sentence that does not reveal the cause
+ * @param lost acknowledged orders missing on a healthy node; checked only if there is no other problem
  */
 public record Examination(Optional<String> trouble, List<Order> lost) {
     private static final int LEAST_VOTERS = 3;
@@ -49,7 +47,7 @@ public record Examination(Optional<String> trouble, List<Order> lost) {
         }
         return members - learners < LEAST_VOTERS
                 ? Optional.of(
-                        "Writes are acknowledged, but it takes three voters to bear a failure.")
+                        "Writes are acknowledged, but it takes three voters to tolerate a failure.")
                 : Optional.empty();
     }
 
@@ -70,7 +68,9 @@ public record Examination(Optional<String> trouble, List<Order> lost) {
         return trouble.isEmpty() && lost.isEmpty();
     }
 
-    /** What is wrong, where it is not passed. */
+    /**
+ * The failure message of a check that did not pass.
+ */
     String sentence(Path ledger) {
         return trouble.orElseGet(
                 () ->

@@ -16,21 +16,22 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.setting.Settings;
 
-/** Brings an incident about, in a new lab of three turtled that are processes of this machine. */
+/**
+ * A launcher that sets up an incident in a new lab of three local turtled processes.
+ */
 public record Staging(LiveLab planned, Verbs verbs, RandomGenerator chance) {
 
     /**
-     * Returns when the trouble can be seen and the clock runs.
-     *
-     * @param blind whether the incident's name is a secret
-     */
+ * Returns once the symptoms are visible and the timer has started.
+ * @param blind whether to hide the incident's name
+ */
     public void start(Incident incident, boolean blind, Progress progress)
             throws InterruptedException {
         var dossier = new Dossier(planned.folder());
         dossier.discard();
         dossier.prepare();
         try {
-            progress.note("Raising three turtles, and letting something go wrong.");
+            progress.note("Creating three turtles and setting up the incident.");
             var scene = stage(Plot.of(incident.name()), dossier, progress);
             new Perch(planned.folder()).summon(dossier.path(), scene.other().name(), Duty.LONGEST);
             var shift = new Shift(incident.name(), scene.cast(), blind, Book.now(), List.of());
@@ -56,7 +57,7 @@ public record Staging(LiveLab planned, Verbs verbs, RandomGenerator chance) {
         live.prepare(progress::note);
         var stage = new Stage(live, dossier.path(), verbs, chance);
         var scene = plot.stage(stage);
-        stage.await("its signs", () -> plot.shows(scene));
+        stage.await("its symptoms", () -> plot.shows(scene));
         return scene;
     }
 }

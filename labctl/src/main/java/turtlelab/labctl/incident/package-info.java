@@ -1,4 +1,6 @@
-/** Incidents in a lab: their beginning, the examination of a repair, their end. */
+/**
+ * The lifecycle of an incident in a lab: setup, repair check and closing.
+ */
 @NullMarked
 package turtlelab.labctl.incident;
 

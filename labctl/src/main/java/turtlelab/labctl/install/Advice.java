@@ -7,13 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-/** What is left to do in the user's own shell before it finds what was installed. */
+/**
+ * The steps that the user must still take for the shell to find the installed files.
+ */
 public record Advice(Places places, Map<String, String> environment) {
 
     private static final Path BASH_COMPLETION =
             Path.of("/usr/share/bash-completion/bash_completion");
 
-    /** What to type, with the reason above it; nothing when there is nothing to do. */
+    /**
+ * The commands to type, each below its reason; empty if nothing is needed.
+ */
     public List<String> lines() {
         var shell = environment.getOrDefault("SHELL", "").replaceFirst(".*/", "");
         var lines = new ArrayList<String>();

@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.labctl.install.Verb.Option;
 
-/** The script of fish: a line for each word that it may offer. */
+/**
+ * A generator of the fish completion script, with one line per candidate.
+ */
 final class FishCompletion {
 
     private FishCompletion() {}

@@ -13,24 +13,23 @@ import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * A link to labctl, and a completion for each shell. Only what {@code install} has put there is
- * replaced or removed; folders stay, since others may use them by now.
- *
- * @param launcher the program that the link leads to
+ * An installer of the labctl symlink and a completion for each shell. It replaces or removes only files that {@code install} created, and keeps directories, which may be shared.
+ * @param launcher the target of the symlink
  */
 public record Installation(Places places, Path launcher) {
 
-    /** Stands in every completion. */
+    /**
+ * The marker in every installed completion script.
+ */
     private static final String MARK = "# Put here by `labctl install`;";
 
     private static final String LAUNCHER = "labctl/bin/labctl";
 
     /**
-     * Puts everything where it belongs.
-     *
-     * @return what is there now
-     * @throws LabFailure before anything is changed, when a place is taken by somebody else
-     */
+ * Installs the symlink and the completions.
+ * @return the installed paths
+ * @throws LabFailure before any change, if a path holds a file that labctl did not install
+ */
     public List<Path> install(Verb labctl) {
         refuseOthers();
         try {
@@ -48,11 +47,10 @@ public record Installation(Places places, Path launcher) {
     }
 
     /**
-     * Takes everything back.
-     *
-     * @return what was removed
-     * @throws LabFailure when another labctl has been installed here, whose completion it is too
-     */
+ * Removes the installed files.
+ * @return the removed paths
+ * @throws LabFailure if another labctl is installed here, which shares the completions
+ */
     public List<Path> uninstall() {
         if (isThere(places.labctl()) && !isOurLink()) {
             throw taken(places.labctl());
@@ -82,10 +80,10 @@ public record Installation(Places places, Path launcher) {
     }
 
     private static LabFailure taken(Path path) {
-        var what = Files.isSymbolicLink(path) ? "leads to " + target(path) : "is somebody else's";
+        var what = Files.isSymbolicLink(path) ? "points to " + target(path) : "was not installed by labctl";
         return new LabFailure(
                 LabFailure.Kind.REFUSED,
-                "%s %s, and stays as it is: move it away, then repeat this".formatted(path, what));
+                "%s %s, and is left unchanged: move it away, then retry".formatted(path, what));
     }
 
     private List<Path> present() {
@@ -94,7 +92,9 @@ public record Installation(Places places, Path launcher) {
                 .toList();
     }
 
-    /** Leads to this labctl, or to one whose folder has been moved or removed since. */
+    /**
+ * Whether the link points to this labctl, or to one that has since been moved or removed.
+ */
     private boolean isOurLink() {
         var path = places.labctl();
         if (!Files.isSymbolicLink(path)) {
@@ -126,7 +126,9 @@ public record Installation(Places places, Path launcher) {
         }
     }
 
-    /** A link that leads nowhere is there too. */
+    /**
+ * True also for a dangling symlink.
+ */
     private static boolean isThere(Path path) {
         return Files.exists(path, LinkOption.NOFOLLOW_LINKS);
     }

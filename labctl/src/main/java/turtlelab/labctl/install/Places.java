@@ -5,10 +5,14 @@ import java.util.Map;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.LabFailure;
 
-/** The folders where a shell looks for programs, and where each looks for completions. */
+/**
+ * The directories where shells look for programs and for completions.
+ */
 public record Places(Path programs, Path bash, Path zsh, Path fish) {
 
-    /** Of everybody on this machine when root asks, else of the user with this environment. */
+    /**
+ * System-wide paths for root, otherwise those of the user with this environment.
+ */
     public static Places of(String user, Map<String, String> environment) {
         return user.equals("root") ? ofMachine(Path.of("/")) : ofUser(environment);
     }
@@ -26,7 +30,7 @@ public record Places(Path programs, Path bash, Path zsh, Path fish) {
         var home = environment.getOrDefault("HOME", "");
         if (home.isEmpty()) {
             throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION, "HOME is not set: whose labctl shall it be?");
+                    LabFailure.Kind.CONFIGURATION, "HOME is not set: set it to the home directory to install into");
         }
         var share = folder(environment, "XDG_DATA_HOME", Path.of(home, ".local/share"));
         var config = folder(environment, "XDG_CONFIG_HOME", Path.of(home, ".config"));

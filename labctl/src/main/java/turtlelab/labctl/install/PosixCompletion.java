@@ -6,7 +6,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.labctl.install.Verb.Option;
 
-/** The scripts of bash and zsh: one table of what may follow what, and two ways to offer it. */
+/**
+ * A generator of the bash and zsh completion scripts, which share one table of candidates.
+ */
 final class PosixCompletion {
 
     private PosixCompletion() {}
@@ -25,7 +27,9 @@ final class PosixCompletion {
                 + "\n";
     }
 
-    /** One for the verb, and one for each of its options that has a word behind it. */
+    /**
+ * One case for the command, and one for each of its options that takes a value.
+ */
     private static Stream<String> cases(Verb verb) {
         var key = verb.words().isEmpty() ? "" : " " + verb.path();
         var below = verb.below().stream().map(it -> it.words().getLast() + ":" + it.help());

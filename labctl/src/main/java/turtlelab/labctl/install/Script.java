@@ -6,7 +6,9 @@ import static java.util.Objects.requireNonNull;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
-/** A shell's script that lies beside this class, with gaps for what only labctl knows. */
+/**
+ * A shell script template, loaded from a resource beside this class.
+ */
 record Script(String text) {
 
     static Script read(String name) {
@@ -17,12 +19,16 @@ record Script(String text) {
         }
     }
 
-    /** With the gap {@code @NAME@}, a line of its own, filled by these lines. */
+    /**
+ * Replaces the placeholder line {@code @NAME@} with these lines.
+ */
     Script with(String gap, String lines) {
         return new Script(text.replace("@" + gap + "@\n", lines));
     }
 
-    /** As a word of a script. */
+    /**
+ * Quotes a word for the shell.
+ */
     static String quoted(String word) {
         return "'" + word.replace("'", "'\\''") + "'";
     }

@@ -2,7 +2,9 @@ package turtlelab.labctl.install;
 
 import java.util.Locale;
 
-/** The shells that can complete what is typed behind labctl. */
+/**
+ * The shells that labctl has completion scripts for.
+ */
 public enum Shell {
     BASH("labctl"),
     ZSH("_labctl"),
@@ -19,7 +21,9 @@ public enum Shell {
         return file;
     }
 
-    /** Its script for labctl with these verbs. */
+    /**
+ * This shell's completion script for the given command tree.
+ */
     public String script(Verb labctl) {
         return switch (this) {
             case BASH -> PosixCompletion.bash(labctl);

@@ -1,4 +1,6 @@
-/** Puts labctl and its completion where shells look for them, and takes them back. */
+/**
+ * Installation and removal of the labctl symlink and its shell completions.
+ */
 @NullMarked
 package turtlelab.labctl.install;
 

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** A node's data dir, ours or etcd's, as far as it tells who lived there. */
+/**
+ * A probe of a turtled or etcd data dir for the member that used it.
+ */
 public record DataFolder(Path path) {
     /** Whether no node has ever started there; a lock file or lost+found does not count. */
     public boolean isFresh() {
@@ -15,7 +17,9 @@ public record DataFolder(Path path) {
                 .noneMatch(name -> Files.exists(member.resolve(name)));
     }
 
-    /** The member's identity where it can be read: turtled writes it down, etcd does not. */
+    /**
+ * The member ID, if readable: turtled stores it in a file, etcd does not.
+ */
     public Optional<Long> member() {
         try (var lines = Files.lines(path.resolve("member/identity"))) {
             return lines.filter(line -> line.matches("member [0-9a-f]{1,16}"))

@@ -4,8 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * How a node must be started: etcd's settings by flag name, in a fixed order, without those that
- * say nothing.
+ * The etcd settings that a joining node must start with, by flag name, in a fixed order and without empty values.
  */
 public record JoinSettings(Map<String, String> byFlag) {
     /** Puts them in the order in which elastic-etcd prints flags. */

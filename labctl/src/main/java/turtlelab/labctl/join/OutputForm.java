@@ -9,7 +9,7 @@ import java.util.stream.Collectors;
 import turtlelab.join.base.Json;
 
 /**
- * The forms in which settings are printed, each quoted so that nothing in a value can break out.
+ * The output formats for join settings, each with the quoting that its consumer needs.
  */
 public enum OutputForm {
     /** For {@code eval} and for {@code EnvironmentFile=}. */
@@ -40,7 +40,9 @@ public enum OutputForm {
             [Service]
             """;
 
-    /** Why a name is none, in elastic-etcd's words, and what would be one. */
+    /**
+ * The error for an unknown format: elastic-etcd's message, plus the valid names.
+ */
     public static String invalid(String text) {
         return "invalid output format \"%s\": use env, dropin, flags or json".formatted(text);
     }

@@ -1,4 +1,6 @@
-/** Settings for a node that is about to join, in every form that a starter of nodes can read. */
+/**
+ * The settings of a joining node, and their output formats for shells and service managers.
+ */
 @NullMarked
 package turtlelab.labctl.join;
 

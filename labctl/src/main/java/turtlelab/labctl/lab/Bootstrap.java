@@ -6,12 +6,10 @@ import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
 
 /**
- * With whom a node begins its life.
- *
- * @param cluster {@code name=peerURL} of all founding or existing members, with commas between;
- *     empty when the node finds them itself
- * @param state {@code new}: found the cluster; {@code existing}: join it
- * @param finding settings by which it finds them, and how it wants to be found
+ * The initial-cluster configuration for a node's first start.
+ * @param cluster comma-separated {@code name=peerURL} of all initial or existing members; empty if the node uses discovery
+ * @param state {@code new} to bootstrap the cluster, {@code existing} to join it
+ * @param finding the settings for discovering other members and advertising itself
  */
 public record Bootstrap(String cluster, String state, Map<String, String> finding) {
 
@@ -19,12 +17,16 @@ public record Bootstrap(String cluster, String state, Map<String, String> findin
         finding = Map.copyOf(finding);
     }
 
-    /** The node finds the other founders by these settings. */
+    /**
+ * The node discovers the other initial members with these settings.
+ */
     public static Bootstrap finding(Map<String, String> settings) {
         return new Bootstrap("", "new", settings);
     }
 
-    /** All nodes of the lab found the cluster together. */
+    /**
+ * All nodes of the lab bootstrap the cluster together.
+ */
     public static Bootstrap founding(Lab lab, Driver driver) {
         return new Bootstrap(
                 lab.nodes().stream()
@@ -34,7 +36,9 @@ public record Bootstrap(String cluster, String state, Map<String, String> findin
                 Map.of());
     }
 
-    /** The node joins a cluster that already knows it. */
+    /**
+ * The node joins a cluster that already lists it as a member.
+ */
     public static Bootstrap joining(String cluster) {
         return new Bootstrap(cluster, "existing", Map.of());
     }

@@ -6,7 +6,9 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a node runs: ours, or the real one beside which ours is measured. */
+/**
+ * The server that a node runs: turtled, or real etcd for comparison.
+ */
 public enum Engine {
     TURTLED,
     ETCD;
@@ -17,24 +19,21 @@ public enum Engine {
         return name().toLowerCase(Locale.ROOT);
     }
 
-    /** What the data in this folder are and how they come over, if they are the other engine's. */
+    /**
+ * An error with migration steps if this data dir belongs to the other engine.
+ */
     public Optional<String> refusal(Path data) {
         var database = data.resolve("member/snap/db");
         boolean isOurs = Files.exists(data.resolve("member/state.mv"));
         return switch (this) {
             case ETCD ->
                     Optional.of(
-                                    ("%s is the data dir of a turtled, which etcd cannot read:"
-                                         + " start turtled on it, run `etcdctl snapshot save FILE`,"
-                                         + " and raise a new lab with `labctl up --engine etcd"
-                                         + " --from FILE`")
+                                    ("%s is the data dir of a turtled, which etcd cannot read: start turtled on it, run `etcdctl snapshot save FILE`, and create a new lab with `labctl up --engine etcd --from FILE`")
                                             .formatted(data))
                             .filter(_ -> isOurs);
             case TURTLED ->
                     Optional.of(
-                                    ("%s is the data dir of etcd itself: move it away, and raise a"
-                                                    + " new lab with `labctl up --from` and its"
-                                                    + " member/snap/db")
+                                    ("%s is the data dir of etcd itself: move it away, and create a new lab with `labctl up --from` and its member/snap/db")
                                             .formatted(data))
                             .filter(_ -> !isOurs && Files.exists(database));
         };

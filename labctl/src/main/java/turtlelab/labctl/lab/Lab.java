@@ -11,12 +11,10 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.setting.Settings;
 
 /**
- * A lab as it is meant to be: which nodes, where, running what. Checked on creation; says nothing
- * of what runs now.
- *
+ * The desired configuration of a lab: nodes, driver and engine. It is validated on creation and holds no runtime state.
  * @param heap Java heap of each turtled, such as {@code 256m}
- * @param box the image that virtual machines are made from
- * @param tls whether all ports want certificates of the lab's own authority
+ * @param box the image for virtual machines
+ * @param tls whether all ports require mutual TLS with the lab's CA
  */
 public record Lab(
         String driver,
@@ -49,7 +47,9 @@ public record Lab(
         nodes.forEach(node -> settings.check(node.name()));
     }
 
-    /** A lab whose nodes have everything set as it is by default. */
+    /**
+ * Creates a lab with default settings.
+ */
     public Lab(
             String driver,
             Engine engine,
@@ -88,7 +88,9 @@ public record Lab(
                                                 .formatted(name, names())));
     }
 
-    /** All names, for a sentence. */
+    /**
+ * The node names, separated by commas.
+ */
     public String names() {
         return nodes.stream().map(NodeSpec::name).collect(Collectors.joining(", "));
     }
@@ -109,7 +111,9 @@ public record Lab(
         return new Lab(driver, engine, token, heap, ports, box, nodes, settings, other);
     }
 
-    /** The URL of a port of one of its nodes, which is {@code HOST:PORT}. */
+    /**
+ * The URL for a node's {@code HOST:PORT}, with the lab's scheme.
+ */
     public String url(String hostPort) {
         return (tls ? "https://" : "http://") + hostPort;
     }
@@ -138,7 +142,9 @@ public record Lab(
         return prefix + address.substring(address.lastIndexOf('.'));
     }
 
-    /** The same lab with so many nodes: the first of them, or all and some more after the last. */
+    /**
+ * The same lab with this many nodes, truncated or extended at the end.
+ */
     public Lab withNodes(int count) {
         var wanted = new ArrayList<>(nodes.subList(0, Math.min(count, nodes.size())));
         while (wanted.size() < count) {

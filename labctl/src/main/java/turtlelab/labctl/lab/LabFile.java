@@ -15,17 +15,23 @@ import turtlelab.drivers.yaml.YamlFile;
 import turtlelab.join.base.SavedText;
 import turtlelab.labctl.setting.Settings;
 
-/** Reads {@code lab.yaml}. Whatever is wrong in it is told with its line and its key. */
+/**
+ * A parser of {@code lab.yaml}. Errors name the line and the key.
+ */
 public final class LabFile {
 
-    /** The file's usual name. */
+    /**
+ * The default file name.
+ */
     public static final String NAME = "lab.yaml";
 
     private static final String MISNAMED = "(?i)lab\\.ya?ml(\\.txt)?";
 
     private LabFile() {}
 
-    /** The lab where no file describes one: three turtles. */
+    /**
+ * The default lab of three turtles.
+ */
     public static Lab usual() {
         return new Draft(null, null, null, null, null, null, null, Settings.NONE, null).lab();
     }
@@ -35,13 +41,15 @@ public final class LabFile {
         return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
     }
 
-    /** What stands beside this missing file and was surely meant to be it: lab.yaml.txt. */
+    /**
+ * Finds a misnamed variant of the missing file, such as lab.yaml.txt.
+ */
     public static Optional<Path> misnamed(Path file) {
         var folder = file.toAbsolutePath().resolveSibling("");
         try (var files = Files.list(folder)) {
             return files.filter(it -> folder.relativize(it).toString().matches(MISNAMED))
                     .findFirst();
-        } catch (IOException _) { // nobody may look there
+        } catch (IOException _) { // the directory is unreadable
             return Optional.empty();
         }
     }
@@ -61,7 +69,9 @@ public final class LabFile {
         return lab(YamlFile.read(file));
     }
 
-    /** As {@link #read}, of a text; the name is for messages. */
+    /**
+ * Like {@link #read}, but from a text; the name is used in messages.
+ */
     static Lab parse(String name, String text) {
         return lab(YamlFile.of(name, new SavedText(text, true)));
     }
@@ -70,7 +80,9 @@ public final class LabFile {
         return file.writtenOut("nodes", NodeDraft::writtenOut).as(Draft.class, Draft::lab);
     }
 
-    /** What may stand in the file; what is left out has a default. */
+    /**
+ * The file's schema; omitted keys have defaults.
+ */
     record Draft(
             @Nullable String driver,
             @Nullable Engine engine,
@@ -97,7 +109,9 @@ public final class LabFile {
                     requireNonNullElse(tls, false));
         }
 
-        /** Those of the lab, and over them those of single nodes. */
+        /**
+ * The lab-wide settings, overridden by those of each node.
+ */
         private Settings all(List<NodeDraft> drafts, List<NodeSpec> specs) {
             var all = settings;
             for (int i = 0; i < specs.size(); i++) {

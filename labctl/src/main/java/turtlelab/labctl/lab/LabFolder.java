@@ -13,9 +13,7 @@ import turtlelab.drivers.exec.Tree;
 import turtlelab.join.text.WholeFile;
 
 /**
- * The folder {@code .lab} beside {@code lab.yaml}: what labctl made is there or recorded there, and
- * labctl touches nothing else. The record of the lab is written before anything is made, so that
- * {@code down} finds everything even when labctl was killed half-way.
+ * The state directory {@code .lab} beside {@code lab.yaml}. Everything that labctl creates is stored or recorded there, and it touches nothing else. The lab is recorded before anything is created, so that {@code down} finds everything even if labctl was killed midway.
  */
 public final class LabFolder {
 
@@ -31,12 +29,16 @@ public final class LabFolder {
         this.path = path.toAbsolutePath().normalize();
     }
 
-    /** The one beside this lab file. */
+    /**
+ * The state directory beside this lab file.
+ */
     public static LabFolder beside(Path labFile) {
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(NAME));
     }
 
-    /** The same for a seat, if one is taken: {@code .lab-3}. */
+    /**
+ * The same for a seat, if one is selected: {@code .lab-3}.
+ */
     public static LabFolder beside(Path labFile, Optional<Seat> seat) {
         var name = seat.map(it -> SEATED + it).orElse(NAME);
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(name));
@@ -50,7 +52,9 @@ public final class LabFolder {
                 : Optional.empty();
     }
 
-    /** Whether the lab is surely gone; a folder that we may not look into does not tell. */
+    /**
+ * Whether the lab is known to be gone; false if the directory is unreadable.
+ */
     public boolean isGone() {
         return Files.notExists(record());
     }
@@ -59,17 +63,23 @@ public final class LabFolder {
         return path;
     }
 
-    /** Whether the folder is there, with a lab or without. */
+    /**
+ * Whether the directory exists, with or without a lab.
+ */
     public boolean exists() {
         return Files.exists(path);
     }
 
-    /** Whether a lab was raised here, and not taken down. */
+    /**
+ * Whether a lab was created here and not destroyed.
+ */
     public boolean isRecorded() {
         return Files.exists(record());
     }
 
-    /** The lab that was raised here, with the options of that moment; empty when there is none. */
+    /**
+ * The recorded lab, with the options it was created with; empty if there is none.
+ */
     public Optional<Lab> raised() {
         if (!isRecorded()) {
             return Optional.empty();
@@ -79,13 +89,15 @@ public final class LabFolder {
         } catch (IOException e) {
             throw new LabFailure(
                     LabFailure.Kind.CONFIGURATION,
-                    "%s is damaged: end the lab's processes and remove %s"
+                    "%s is damaged: stop the lab's processes and remove %s"
                             .formatted(record(), path),
                     e);
         }
     }
 
-    /** Records that this lab is, or is about to be, raised here. */
+    /**
+ * Records that this lab exists here or is about to be created.
+ */
     public void record(Lab lab) {
         try {
             Files.createDirectories(path);
@@ -97,10 +109,9 @@ public final class LabFolder {
     }
 
     /**
-     * Keeps what a node logged, for the time when its place is gone; until the lab is forgotten.
-     *
-     * @return the file with these lines
-     */
+ * Saves the log of a node that is being removed, for the lifetime of the lab.
+ * @return the saved file
+ */
     public Path keepLog(String node, List<String> lines) {
         try {
             var file = Files.createDirectories(kept()).resolve(node + ".log");
@@ -110,7 +121,9 @@ public final class LabFolder {
         }
     }
 
-    /** Keeps a line about the lab, until the lab is forgotten. */
+    /**
+ * Saves a named one-line value for the lifetime of the lab.
+ */
     public void keep(String name, String line) {
         try {
             Files.writeString(Files.createDirectories(kept()).resolve(name), line + "\n");
@@ -119,7 +132,9 @@ public final class LabFolder {
         }
     }
 
-    /** The line that was kept under this name. */
+    /**
+ * The line saved under this name.
+ */
     public Optional<String> kept(String name) {
         try {
             return Files.readString(kept().resolve(name)).lines().findFirst();
@@ -130,7 +145,9 @@ public final class LabFolder {
         }
     }
 
-    /** Forgets the lab, whose nodes must have been removed. */
+    /**
+ * Deletes the lab's state; its nodes must have been removed.
+ */
     public void forget() {
         Tree.remove(kept());
         Tree.remove(certificates());
@@ -139,11 +156,13 @@ public final class LabFolder {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Tree.remove(kept()); // a view may have begun its story anew meanwhile
+        Tree.remove(kept()); // a running view may have recreated its event log
         removeIfEmpty();
     }
 
-    /** Leaves no trace where nothing was made. */
+    /**
+ * Removes the directory if it is empty.
+ */
     public void removeIfEmpty() {
         try {
             try (var left = Files.list(path)) {
@@ -163,7 +182,9 @@ public final class LabFolder {
         return path.resolve("certs");
     }
 
-    /** What a view has seen of the lab, until the lab is forgotten. */
+    /**
+ * The event log of the view, kept for the lifetime of the lab.
+ */
     public Path story() {
         return kept().resolve("view.jsonl");
     }

@@ -33,8 +33,7 @@ import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.setting.Settings;
 
 /**
- * A lab on its driver: what can be done to one node, each a single act; the package {@code action}
- * is made of these. Nodes may be handled by several threads at once.
+ * A lab bound to its driver, with the single-step node operations that the package {@code action} builds on. Several threads may operate on nodes at once.
  */
 public final class LiveLab {
 
@@ -69,10 +68,9 @@ public final class LiveLab {
     }
 
     /**
-     * What a lab needs of the machine that labctl runs on.
-     *
-     * @param login {@code USER:PASSWORD} for a cluster that wants a user; may be empty
-     */
+ * The services of the host that labctl runs on.
+ * @param login {@code USER:PASSWORD} for a cluster with authentication; may be empty
+ */
     public record Surroundings(Programs programs, Clock time, String login) {
         public Surroundings(Programs programs, Clock time) {
             this(programs, time, "");
@@ -109,11 +107,10 @@ public final class LiveLab {
     }
 
     /**
-     * Makes sure that the daemon's program is there, and built.
-     *
-     * @param told gets the lines that a build writes
-     * @throws LabFailure when the driver cannot run what the lab wants
-     */
+ * Ensures that the daemon's program exists and is built.
+ * @param told receives the build output
+ * @throws LabFailure if the driver cannot run the lab's engine
+ */
     public void prepare(Consumer<String> told) throws InterruptedException {
         if (driver.carriesTheDaemon()) {
             Programs.installed(lab);
@@ -129,15 +126,16 @@ public final class LiveLab {
     }
 
     /**
-     * Makes the places of the nodes that have none.
-     *
-     * @param told gets a line now and then where it takes long
-     */
+ * Creates the nodes that do not exist yet.
+ * @param told receives progress lines during slow steps
+ */
     public void create(List<NodeSpec> nodes, Consumer<String> told) {
         driver.create(nodes, told);
     }
 
-    /** Writes the node's settings and stamps it as ready to start; leaves a stamped node alone. */
+    /**
+ * Writes the node's settings and marks it as provisioned; does nothing if it already is.
+ */
     public void provision(NodeSpec node, Bootstrap bootstrap) {
         if (!isProvisioned(node)) {
             settle(node, bootstrap);
@@ -152,7 +150,9 @@ public final class LiveLab {
         shell.write(place.stamp(), lab.engine().word() + "\n");
     }
 
-    /** Gives a provisioned node of a secured lab its certificates, unless it has them. */
+    /**
+ * Installs certificates on a provisioned node of a TLS lab, unless it has them.
+ */
     public void secure(NodeSpec node) {
         if (lab.tls()) {
             var conf = conf(node);
@@ -173,12 +173,16 @@ public final class LiveLab {
         return new NodePapers(authority, driver, node);
     }
 
-    /** What one of the lab's clients shows and trusts. */
+    /**
+ * The certificate and trust settings of one of the lab's clients.
+ */
     public Tls tls(Bearer bearer) {
         return lab.tls() && authority.exists() ? authority.tls(bearer) : Tls.NONE;
     }
 
-    /** What lets labctl into the gateway. */
+    /**
+ * labctl's credentials for the gateway.
+ */
     public Pass pass() {
         return new Pass(
                 tls(Bearer.NAMELESS),
@@ -189,15 +193,16 @@ public final class LiveLab {
                 this::route);
     }
 
-    /** The same lab meant otherwise, as long as nothing of it is there. */
+    /**
+ * A copy with another configuration; valid only before the lab is created.
+ */
     public LiveLab meant(Lab other) {
         return new LiveLab(other, folder, driver, new Surroundings(programs, time, login));
     }
 
     /**
-     * Gives a lab that stands other settings; its nodes take them at their next start. The record
-     * comes last, so that it can be repeated when it was broken off.
-     */
+ * Changes the settings of an existing lab; nodes apply them at their next start. The record is written last, so an interrupted change can be repeated.
+ */
     public synchronized void tune(Settings settings) {
         var tuned = lab.withSettings(settings);
         lab.nodes().stream().filter(this::isProvisioned).forEach(node -> tune(node, settings));
@@ -247,20 +252,26 @@ public final class LiveLab {
         folder.record(lab);
     }
 
-    /** Takes a node out of the lab again, with all it has; its daemon must have been stopped. */
+    /**
+ * Removes a node and all its files from the lab; its daemon must have been stopped.
+ */
     public synchronized void forget(NodeSpec node) {
         destroy(List.of(node));
         lab = lab.withNodes(lab.nodes().stream().filter(it -> !it.equals(node)).toList());
         folder.record(lab);
     }
 
-    /** The node's settings as they stand in its file. */
+    /**
+ * Reads the node's settings file.
+ */
     public NodeConf conf(NodeSpec node) {
         var file = driver.place(node).conf().toString();
         return NodeConf.parse(driver.shell(node).expect(Command.of("cat", file)));
     }
 
-    /** Starts the node's daemon with the data that are here; leaves a living one alone. */
+    /**
+ * Starts the node's daemon on its existing data, unless it is running.
+ */
     public void launch(NodeSpec node) {
         if (keepsFilesHere(node)) {
             var refusal = lab.engine().refusal(driver.place(node).data());
@@ -281,7 +292,9 @@ public final class LiveLab {
         return command.with(environment);
     }
 
-    /** The node's daemon, if it lives. */
+    /**
+ * The node's daemon, if it is running.
+ */
     public Optional<NodeProcess> process(NodeSpec node) {
         return driver.process(node);
     }
@@ -311,9 +324,8 @@ public final class LiveLab {
     }
 
     /**
-     * Empties the node's place: no data or settings, as if its machine had just been made. Its
-     * daemon must have been stopped.
-     */
+ * Deletes the node's data and settings, as on a new machine. Its daemon must have been stopped.
+ */
     public void wipe(NodeSpec node) {
         if (process(node).isPresent()) {
             throw new LabFailure(
@@ -325,7 +337,9 @@ public final class LiveLab {
         driver.shell(node).expect(Command.of(words));
     }
 
-    /** Where the nodes reach each other, and what they tell their clients. */
+    /**
+ * The node's advertised peer and client URLs.
+ */
     public Urls urls(NodeSpec node) {
         return Urls.of(lab, driver, node);
     }
@@ -335,12 +349,16 @@ public final class LiveLab {
         return lab.url(driver.reach(node, lab.ports().client()));
     }
 
-    /** The URL at which this host reaches one that a member advertises. */
+    /**
+ * Translates a member's advertised URL to the one reachable from this host.
+ */
     public String route(String advertised) {
         return Urls.route(lab, driver, advertised);
     }
 
-    /** All of them, as {@code ETCDCTL_ENDPOINTS} wants them. */
+    /**
+ * All client endpoints, in the format of {@code ETCDCTL_ENDPOINTS}.
+ */
     public String endpoints() {
         return String.join(",", lab.nodes().stream().map(this::endpoint).toList());
     }
@@ -350,18 +368,24 @@ public final class LiveLab {
         return new NodeClient(http, endpoint(node), driver.patience(), login);
     }
 
-    /** Hands on the last lines of the node's log, however many, as they are read. */
+    /**
+ * Streams the last lines of the node's log to the consumer.
+ */
     public void readLog(NodeSpec node, int count, Consumer<String> line)
             throws InterruptedException {
         driver.shell(node).stream(driver.log(node, count, false), line);
     }
 
-    /** The last few lines of the node's log, fewer when there are fewer. */
+    /**
+ * At most this many last lines of the node's log.
+ */
     public List<String> lastLogLines(NodeSpec node, int count) {
         return driver.shell(node).run(driver.log(node, count, false)).out().lines().toList();
     }
 
-    /** The same without those from before its launch, where that is known. */
+    /**
+ * The same, without lines from before the node's launch, if that position is known.
+ */
     public List<String> lastWords(NodeSpec node, int count) {
         var lines = lastLogLines(node, count);
         var mark = launches.get(node);

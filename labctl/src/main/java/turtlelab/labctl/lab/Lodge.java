@@ -23,8 +23,7 @@ import turtlelab.join.motion.Pace;
 import turtlelab.labctl.lab.background.OwnJava;
 
 /**
- * The folder and the process of a lab's warden, who relays its links and keeps its faults in force
- * while no labctl runs.
+ * A handle to the process and directory of a lab's fault daemon, which relays links and maintains faults while no labctl runs.
  */
 public final class Lodge {
 
@@ -38,7 +37,9 @@ public final class Lodge {
         this.folder = folder;
     }
 
-    /** No node can have this name. */
+    /**
+ * The daemon's directory, whose name cannot collide with a node's.
+ */
     public Path path() {
         return folder.path().resolve("warden.d");
     }
@@ -47,7 +48,9 @@ public final class Lodge {
         return path().resolve("warden.log");
     }
 
-    /** The clock that the nodes go by. While the warden lives he alone sets it. */
+    /**
+ * The clock that the nodes follow. While the fault daemon runs, only it sets the clock.
+ */
     public LabClock clock() {
         try {
             return LabClock.open(clockFile(), Clock.SYSTEM);
@@ -56,7 +59,9 @@ public final class Lodge {
         }
     }
 
-    /** How the lab's time runs now. */
+    /**
+ * The current speed of the lab's clock.
+ */
     public Pace pace() {
         return LabClock.paceIn(clockFile(), Clock.SYSTEM);
     }
@@ -70,7 +75,7 @@ public final class Lodge {
         if (pace() != Pace.FULL) {
             throw new LabFailure(
                     LabFailure.Kind.REFUSED,
-                    "the time of this lab is slowed, so %s: run `labctl time full` first"
+                    "the time of this lab is slowed, so %s: run `labctl time normal` first"
                             .formatted(why));
         }
     }
@@ -79,26 +84,34 @@ public final class Lodge {
         return path().resolve("clock");
     }
 
-    /** Says what is relayed of nodes that start from now on. */
+    /**
+ * Sets the relay mode for nodes that start from now on.
+ */
     public void relay(Relayed wanted) {
         folder.keep(WANTED, wanted.name());
     }
 
-    /** What was said so, if anything was. */
+    /**
+ * The configured relay mode, if any.
+ */
     public Optional<Relayed> wanted() {
         return folder.kept(WANTED).map(Relayed::valueOf);
     }
 
-    /** What is relayed of the node's latest daemon. */
+    /**
+ * The relay mode that the node was last started with.
+ */
     public Relayed relayed(NodeSpec node) {
         return folder.kept(WANTED + "." + node.name()).map(Relayed::valueOf).orElse(Relayed.NONE);
     }
 
-    /** Notes that a daemon is about to start; returns the settings that put it behind the relay. */
+    /**
+ * Records that a node is about to start; returns the environment that puts it behind the relay.
+ */
     Map<String, String> admit(NodeSpec node, NodeConf conf, String address, Ports ports) {
         var wanted = wanted().orElse(Relayed.NONE);
         var changes = wanted.changes(conf, address, ports);
-        // Who has written other addresses into the node's file keeps them.
+        // A node with hand-edited listen addresses is not relayed.
         var relayed = changes.size() == wanted.of(ports).size() ? wanted : Relayed.NONE;
         if (relayed != relayed(node)) {
             folder.keep(WANTED + "." + node.name(), relayed.name());
@@ -108,7 +121,7 @@ public final class Lodge {
             summon();
             environment.putAll(changes);
         }
-        if (Files.exists(clockFile())) { // also past the relay: none may be quicker than its leader
+        if (Files.exists(clockFile())) { // also without the relay: no node may outrun its leader
             environment.put(LabClock.VARIABLE, clockFile().toString());
         }
         return environment;
@@ -122,7 +135,7 @@ public final class Lodge {
         try (var knock = new Socket()) {
             knock.connect(new InetSocketAddress(address, ports.peer()), KNOCK_MILLIS);
             return false;
-        } catch (IOException e) { // silence is the work of a fault
+        } catch (IOException e) { // a timeout is caused by a fault
             return e instanceof ConnectException;
         }
     }
@@ -131,12 +144,16 @@ public final class Lodge {
         return warden().process().isPresent();
     }
 
-    /** Whether there was a warden, and it has died. */
+    /**
+ * Whether the fault daemon was started and has died.
+ */
     public boolean isDeserted() {
         return Files.exists(log()) && !isManned();
     }
 
-    /** Starts the warden, unless it runs; a new one begins at full speed. */
+    /**
+ * Starts the fault daemon unless it is running; a new one resets the clock to normal speed.
+ */
     public synchronized void summon() {
         try {
             Files.createDirectories(path());
@@ -151,7 +168,9 @@ public final class Lodge {
         warden().launch(List.of(), OwnJava.running(MAIN, List.of()));
     }
 
-    /** Ends the warden, and forgets all faults; what it did to nodes goes with them. */
+    /**
+ * Kills the fault daemon and deletes all faults; their effects disappear with the nodes.
+ */
     public void dismiss() throws InterruptedException {
         warden().process()
                 .flatMap(it -> ProcessHandle.of(it.pid()))

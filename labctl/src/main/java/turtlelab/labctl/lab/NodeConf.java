@@ -59,7 +59,9 @@ public record NodeConf(Map<String, String> settings) {
                 .collect(Collectors.joining(","));
     }
 
-    /** Reads a rendered file back; comments and what is no setting are passed over. */
+    /**
+ * Parses a rendered file, skipping comments and other lines that are not settings.
+ */
     public static NodeConf parse(String text) {
         var settings = new LinkedHashMap<String, String>();
         text.lines()
@@ -75,10 +77,9 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     /**
-     * The same, with other settings of the lab; lines that others have added stay.
-     *
-     * @param before variables that the lab has set until now
-     */
+ * A copy with the lab's settings replaced; lines added by others are kept.
+ * @param before the variables that the lab has set so far
+ */
     NodeConf retuned(Map<String, String> before, Map<String, String> after) {
         var changed = new LinkedHashMap<>(settings);
         changed.keySet().removeAll(before.keySet());
@@ -86,7 +87,9 @@ public record NodeConf(Map<String, String> settings) {
         return new NodeConf(changed);
     }
 
-    /** By itself etcd offers no v2 API, and only its newer logger knows levels. */
+    /**
+ * etcd disables the v2 API by default, and only its zap logger supports levels.
+ */
     public NodeConf forEtcd() {
         var all = new LinkedHashMap<>(settings);
         all.putIfAbsent("ETCD_ENABLE_V2", "true");
@@ -101,8 +104,8 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     /**
-     * The same with these settings of TLS; a machine may have written its own URLs, in plain text.
-     */
+ * A copy with these TLS settings. URLs become https, since a machine may have written http ones.
+ */
     NodeConf secured(Map<String, String> files) {
         var changed = new LinkedHashMap<>(settings);
         changed.replaceAll(

@@ -11,18 +11,24 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.setting.Settings;
 
-/** What {@code lab.yaml} says of a node; what is left out counts on from the node before. */
+/**
+ * A node as written in {@code lab.yaml}; an omitted name or address is incremented from the previous node's.
+ */
 record NodeDraft(
         @Nullable String name, @Nullable String local, @Nullable String vm, Settings settings) {
 
-    /** As many as a lab has where nobody says how many. */
+    /**
+ * The default nodes.
+ */
     static final List<NodeDraft> THREE =
             Collections.nCopies(3, new NodeDraft(null, null, null, Settings.NONE));
 
-    /** The short forms as a list of keys: a number of nodes, or names alone. */
+    /**
+ * Expands the short forms, a node count or a list of names, into a list of objects.
+ */
     static JsonNode writtenOut(JsonNode nodes) {
         if (nodes.isObject()) {
-            return nodes; // which is refused later, as no list
+            return nodes; // rejected later, since it is not a list
         }
         var all = JsonNodeFactory.instance.arrayNode();
         if (nodes.isTextual()) {
@@ -45,7 +51,7 @@ record NodeDraft(
     private static int count(String text) {
         if (!text.matches("[1-9][0-9]?")) {
             throw new IllegalArgumentException(
-                    "'%s' will not do: use 1, 3, 5 or 7, or a list of names: [a, b, c]"
+                    "'%s' is not valid: use 1, 3, 5 or 7, or a list of names: [a, b, c]"
                             .formatted(text));
         }
         return Integer.parseInt(text);

@@ -5,10 +5,14 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeSpec;
 
-/** Names and addresses of nodes for which {@code lab.yaml} has none: it counts on. */
+/**
+ * A generator of consecutive names and addresses for nodes that have none in {@code lab.yaml}.
+ */
 public final class NodeNumbers {
 
-    /** The networks of nodes for which nobody names others; this machine is the first on both. */
+    /**
+ * The default networks; the host has the first address on both.
+ */
     private static final String LOOPBACK = "127.0.0.";
 
     private static final String MACHINES = "10.0.0.";
@@ -35,7 +39,9 @@ public final class NodeNumbers {
         return nodes.isEmpty() ? FIRST.name() : nameAfter(nodes.getLast().name(), nodes.size());
     }
 
-    /** The address after that of the last one, of the two kinds that nodes have. */
+    /**
+ * The local or VM address after the last node's.
+ */
     static String nextAddress(List<NodeSpec> nodes, Function<NodeSpec, String> kind) {
         return nodes.isEmpty() ? kind.apply(FIRST) : addressAfter(kind.apply(nodes.getLast()));
     }

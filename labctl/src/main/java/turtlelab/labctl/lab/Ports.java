@@ -9,7 +9,9 @@ import org.jspecify.annotations.Nullable;
 /** The ports of every node: one for clients, one for its peers. */
 public record Ports(int client, int peer) {
 
-    /** etcd's own. */
+    /**
+ * etcd's default ports.
+ */
     public static final Ports STANDARD = new Ports(2379, 2380);
 
     private static final int HIGHEST = 65_535;
@@ -22,7 +24,9 @@ public record Ports(int client, int peer) {
         }
     }
 
-    /** Those that a file names; one that is left out is etcd's. */
+    /**
+ * The ports from a file; an omitted one defaults to etcd's.
+ */
     @JsonCreator
     static Ports of(
             @JsonProperty("client") @Nullable Integer client,

@@ -14,10 +14,14 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.hardship.LabSocket;
 
-/** Finds the daemons on this machine and knows how each is started. */
+/**
+ * A locator of the daemons on this machine, which also builds their start commands.
+ */
 public final class Programs {
 
-    /** Where a project has its turtled; by this the project is known. */
+    /**
+ * The path of turtled in a checkout, which also identifies a checkout.
+ */
     private static final Path TURTLED = Path.of("node", "bin", "turtled");
 
     private final Optional<Path> home;
@@ -55,9 +59,8 @@ public final class Programs {
     }
 
     /**
-     * The project whose jars these are. What a class says of its jar is no help: it may come out of
-     * an AOT cache, and be where that was made.
-     */
+ * The checkout that contains these jars. A class's code source is unreliable: it may come from an AOT cache built elsewhere.
+ */
     static Optional<Path> home(String classPath) {
         return Stream.of(classPath.split(File.pathSeparator, -1))
                 .map(jar -> Path.of(jar).toAbsolutePath())
@@ -78,7 +81,9 @@ public final class Programs {
         return path.getParent();
     }
 
-    /** The command after which a daemon starts at once; empty when there is nothing to do. */
+    /**
+ * The command that builds the daemon before its start; empty if none is needed.
+ */
     public Optional<Command> preparation(Lab lab) {
         var program = daemon(lab.engine());
         return switch (lab.engine()) {
@@ -87,12 +92,14 @@ public final class Programs {
         };
     }
 
-    /** The command that builds this turtled, where it runs from its sources; else it is ready. */
+    /**
+ * The command that builds this turtled; empty unless it runs from a checkout.
+ */
     public static Optional<Command> building(Path turtled) {
         var build = Command.of(turtled.toString()).with(Map.of("TURTLE_BUILD", "only"));
         try {
             return turtled.toRealPath().endsWith(TURTLED) ? Optional.of(build) : Optional.empty();
-        } catch (IOException _) { // it is gone, as its start will tell
+        } catch (IOException _) { // missing; the start will report it
             return Optional.empty();
         }
     }
@@ -109,16 +116,14 @@ public final class Programs {
     }
 
     /**
-     * The daemon where machines carry it, installed: they know its settings.
-     *
-     * @throws LabFailure when the lab wants another engine than the one that is installed
-     */
+ * The start command on machines that have the daemon installed and configured.
+ * @throws LabFailure if the lab's engine is not the installed one
+ */
     static Command installed(Lab lab) {
         if (lab.engine() != Engine.TURTLED) {
             throw new LabFailure(
                     LabFailure.Kind.CONFIGURATION,
-                    ("engine %s: the nodes of the driver %s carry turtled and nothing else; use"
-                                    + " --engine turtled, or --driver local")
+                    ("engine %s: the nodes of the driver %s have only turtled installed; use --engine turtled, or --driver local")
                             .formatted(lab.engine(), lab.driver()));
         }
         return Command.of("turtled").with(environment(lab));

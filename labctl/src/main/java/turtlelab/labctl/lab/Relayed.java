@@ -7,8 +7,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Which of a node's ports the lab's relay holds in its place. The daemon listens on another one
- * then, and advertises the usual one, so that members and their identities stay what they are.
+ * The ports of a node that the lab's relay proxies. The daemon then listens on a different port but advertises the usual one, so membership and member IDs do not change.
  */
 public enum Relayed {
     NONE,
@@ -18,7 +17,9 @@ public enum Relayed {
     private static final int SHIFT = 20_000;
     private static final int HIGHEST = 65_535;
 
-    /** Where the daemon listens while the relay has this port. */
+    /**
+ * The port that the daemon listens on while the relay owns this one.
+ */
     public static int behind(int port) {
         return port + SHIFT <= HIGHEST ? port + SHIFT : port - SHIFT;
     }

@@ -7,11 +7,12 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.drivers.vagrant.VagrantDriver;
 
 /**
- * One of several places for a lab on one machine. Each has 256 addresses of its own, and with them
- * its own ports.
+ * A numbered slot that lets several labs share one machine. Each seat has its own 256 addresses, so ports do not conflict.
  */
 public record Seat(int number) {
-    /** Names the seat for all commands of a terminal. */
+    /**
+ * The environment variable that selects the seat.
+ */
     public static final String VARIABLE = "LAB_SEAT";
 
     /** The highest number. */
@@ -19,7 +20,9 @@ public record Seat(int number) {
 
     private static final String NUMBER = "0?[1-9]|[1-9][0-9]";
 
-    /** Machines have no addresses of this machine, and their own tools know of no seats. */
+    /**
+ * VMs do not use this host's addresses, and their tools do not support seats.
+ */
     private static final Set<String> ELSEWHERE = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
 
     /** The seat of this number; empty for any other text. */
@@ -39,10 +42,9 @@ public record Seat(int number) {
     }
 
     /**
-     * The lab on this seat's addresses; each node keeps the last number of its own.
-     *
-     * @throws LabFailure when its nodes are machines
-     */
+ * Moves the lab to this seat's addresses; each node keeps its last octet.
+ * @throws LabFailure if its nodes are VMs
+ */
     public Lab take(Lab lab) {
         if (ELSEWHERE.contains(lab.driver())) {
             throw new LabFailure(

@@ -1,13 +1,23 @@
 package turtlelab.labctl.lab;
 
-/** What a daemon can be told by its machine. */
+/**
+ * The POSIX signals that labctl sends to a daemon.
+ */
 public enum Signal {
-    /** End in order. */
+    /**
+ * Shut down gracefully.
+ */
     TERM,
-    /** End at once, without a last word. */
+    /**
+ * Terminate immediately.
+ */
     KILL,
-    /** Stand still, and keep everything. */
+    /**
+ * Suspend.
+ */
     STOP,
-    /** Go on after {@link #STOP}. */
+    /**
+ * Resume after {@link #STOP}.
+ */
     CONT,
 }

@@ -4,10 +4,14 @@ import java.util.List;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeSpec;
 
-/** Where clients and peers reach a node. */
+/**
+ * The advertised client and peer URLs of a node.
+ */
 public record Urls(String client, String peer) {
 
-    /** Those of a node of this lab, if it lives with this driver. */
+    /**
+ * The URLs of a node of this lab on this driver.
+ */
     public static Urls of(Lab lab, Driver driver, NodeSpec node) {
         var address = driver.place(node).address();
         return new Urls(
@@ -16,9 +20,8 @@ public record Urls(String client, String peer) {
     }
 
     /**
-     * The URL at which this host reaches one that a node advertises. They differ where ports are
-     * forwarded; any other URL stays as it is.
-     */
+ * Translates an advertised URL to the one reachable from this host. They differ if ports are forwarded; an unknown URL is returned unchanged.
+ */
     static String route(Lab lab, Driver driver, String advertised) {
         for (var node : lab.nodes()) {
             for (int port : List.of(lab.ports().client(), lab.ports().peer())) {

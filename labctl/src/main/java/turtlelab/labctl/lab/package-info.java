@@ -1,4 +1,6 @@
-/** The lab as a thing: reads lab.yaml; creates, starts, stops and looks at its nodes. */
+/**
+ * The lab model: reads lab.yaml, and creates, starts, stops and inspects nodes.
+ */
 @NullMarked
 package turtlelab.labctl.lab;
 

@@ -17,7 +17,9 @@ import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.commands.CommandLog;
 
-/** What changes the lab for a learner: a lesson begins, goes on, is solved, and ends. */
+/**
+ * A controller for the lesson operations that change the lab: start, next, solve and stop.
+ */
 public final class Course {
     private final Workbench bench;
     private final Desk desk;
@@ -34,11 +36,10 @@ public final class Course {
     }
 
     /**
-     * Begins a lesson, in the place of the lab that stands.
-     *
-     * @param draft with one text only
-     * @param replace also in the place of a lab that may hold somebody's data
-     */
+ * Starts a lesson, replacing the existing lab.
+ * @param draft with one text only
+ * @param replace whether to replace a lab that may hold user data
+ */
     public void start(Draft draft, Optional<Path> origin, boolean replace)
             throws InterruptedException {
         var lesson = draft.read();
@@ -51,12 +52,16 @@ public final class Course {
         tutor.begin(lesson, first);
     }
 
-    /** Begins the lesson that runs again. */
+    /**
+ * Restarts the current lesson.
+ */
     public void reset(boolean replace) throws InterruptedException {
         start(desk.draft(), desk.origin(), replace);
     }
 
-    /** Goes on to the next step, which there must be. */
+    /**
+ * Advances to the next step, which must exist.
+ */
     public void next(Sitting sitting, boolean replace) throws InterruptedException {
         var lesson = sitting.lesson();
         boolean raises = lesson.step(sitting.progress().step() + 1).start().isPresent();
@@ -71,11 +76,9 @@ public final class Course {
     }
 
     /**
-     * Plays the solution of the step, and waits until that is met. It goes on behind a line that
-     * fails, since the learner may have done that part.
-     *
-     * @return what went otherwise than the solution says
-     */
+ * Runs the step's solution and waits until the step is met. Continues after a failed line, since the learner may have done that part.
+ * @return the deviations from the solution
+ */
     public List<String> solve(Sitting sitting, Consumer<String> shown) throws InterruptedException {
         var player = new Player(bench, tutor, sitting.lesson(), shown);
         var troubles = new ArrayList<String>();
@@ -119,7 +122,7 @@ public final class Course {
         if (ran.exit() != 0) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "the lab that stands does not go down: " + ran.said().strip());
+                    "cannot remove the existing lab: " + ran.said().strip());
         }
     }
 
@@ -131,8 +134,7 @@ public final class Course {
         if (!isEmpty(lab.get())) {
             throw new LabFailure(
                     LabFailure.Kind.REFUSED,
-                    ("a lab that no lesson has made stands here (%s), and may hold your keys: say"
-                                    + " --replace, or run `labctl down`; both remove its data%s")
+                    ("a lab that no lesson created exists here (%s), and may hold your keys: pass --replace, or run `labctl down`; both remove its data%s")
                             .formatted(
                                     lab.get().lab().names(),
                                     lab.get().driver() instanceof MachineDriver
@@ -142,7 +144,9 @@ public final class Course {
         }
     }
 
-    /** Whether it is quickly raised again, and each of its nodes says that it never had a key. */
+    /**
+ * Whether the lab is cheap to recreate and every node reports that it never held a key.
+ */
     private static boolean isEmpty(LiveLab lab) {
         return lab.lab().driver().equals(LabFile.usual().driver())
                 && lab.lab().nodes().stream().allMatch(node -> isEmpty(lab, node));

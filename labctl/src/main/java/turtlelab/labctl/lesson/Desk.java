@@ -23,11 +23,12 @@ import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
- * What is remembered of one learner: the folder {@code .lab-lessons} beside the lab's own ({@code
- * .lab-3-lessons} for a seat), which outlives {@code down}. Several processes may use it at once.
+ * The stored lesson state of one learner, in {@code .lab-lessons} beside the lab's directory ({@code .lab-3-lessons} for a seat). It survives {@code down}. Several processes may use it at once.
  */
 public final class Desk {
-    /** Parts the messages in the teacher's notice. */
+    /**
+ * Separates the messages in the teacher's notice.
+ */
     public static final String BETWEEN_NOTICES = "\n\n";
 
     private static final JsonMapper JSON = History.JSON;
@@ -39,7 +40,9 @@ public final class Desk {
         path = folder.path().resolveSibling(folder.path().getFileName() + "-lessons");
     }
 
-    /** Where the learner is; empty when no lesson runs. Asks no node. */
+    /**
+ * The learner's progress; empty if no lesson is active. Contacts no node.
+ */
     public Optional<Progress> progress() {
         try {
             var text = read(PROGRESS);
@@ -51,22 +54,30 @@ public final class Desk {
         }
     }
 
-    /** What the teacher has said, until the learner has gone on after reading it. */
+    /**
+ * The teacher's notice, kept until the learner has read it and continued.
+ */
     public Optional<String> notice() {
         return read("notice");
     }
 
-    /** Leaves the teacher's message, in place of an earlier one. */
+    /**
+ * Stores the teacher's notice, replacing an earlier one.
+ */
     public void setNotice(String text) {
         write("notice", text);
     }
 
-    /** The learner has read the notice, and gone on. */
+    /**
+ * Deletes the notice once the learner has read it and continued.
+ */
     public void dropNotice() {
         Tree.remove(path.resolve("notice"));
     }
 
-    /** The names of the lessons that were played to their end. */
+    /**
+ * The names of the completed lessons.
+ */
     public List<String> finished() {
         return read("finished").orElse("").lines().toList();
     }
@@ -86,7 +97,9 @@ public final class Desk {
                         Draft.TEXT, read(Draft.TEXT).orElse("")));
     }
 
-    /** Puts a lesson in the place of the one that ran. */
+    /**
+ * Replaces the current lesson.
+ */
     void begin(Draft draft, Optional<Path> origin, Progress first) {
         clear();
         draft.files().forEach(this::write);
@@ -100,12 +113,16 @@ public final class Desk {
         write(PROGRESS, json(first));
     }
 
-    /** No lesson runs any more; which ones were finished stays. */
+    /**
+ * Clears the current lesson, but keeps the list of completed ones.
+ */
     void clear() {
         Stream.of(path.resolve(PROGRESS), history().file(), scratch()).forEach(Tree::remove);
     }
 
-    /** Changes the progress, unless somebody has gone on to another step meanwhile. */
+    /**
+ * Updates the progress, unless it has moved to another step meanwhile.
+ */
     Progress change(Progress seen, UnaryOperator<Progress> change) {
         synchronized (Desk.class) { // a file's lock keeps out other processes only
             try (var file = FileChannel.open(path.resolve("lock"), CREATE, WRITE);
@@ -140,7 +157,9 @@ public final class Desk {
         return path.resolve("scratch");
     }
 
-    /** Where what runs in the background lives. */
+    /**
+ * The directory of background services.
+ */
     Path services() {
         return path.resolve("services");
     }

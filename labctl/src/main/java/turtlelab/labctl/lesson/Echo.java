@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 
-/** Passes on all that is printed, and keeps the beginning and the end of it. */
+/**
+ * A tee that forwards all output and retains its beginning and end.
+ */
 final class Echo {
     private static final int HALF = 4096;
 
@@ -37,7 +39,9 @@ final class Echo {
         }
     }
 
-    /** Hands on text as text, since the stream behind it may put labctl's own name in. */
+    /**
+ * A stream that forwards text as text, since the target may substitute labctl's invoked name.
+ */
     private final class Copying extends PrintStream {
         private final PrintStream stream;
 

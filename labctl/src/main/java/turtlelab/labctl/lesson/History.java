@@ -19,9 +19,13 @@ import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.Call;
 import turtlelab.classroom.lesson.check.Moment;
 
-/** The moments of the lesson that runs, a line of JSON each; any process may add one. */
+/**
+ * The observations of the current lesson, one JSON line each; any process may append.
+ */
 record History(Path file) {
-    /** Writes the components of records, and not what their other methods say. */
+    /**
+ * Serializes only record components, not derived getters.
+ */
     static final JsonMapper JSON =
             JsonMapper.builder().disable(MapperFeature.AUTO_DETECT_IS_GETTERS).build();
 
@@ -41,7 +45,9 @@ record History(Path file) {
         }
     }
 
-    /** Adds one. A full history has room for commands as long again, and for no mere looks. */
+    /**
+ * Appends an observation. Beyond the size limit only commands are accepted, up to twice the limit.
+ */
     void add(Moment moment) {
         long most = moment.call().equals(Call.NONE) ? MOST_BYTES : 2 * MOST_BYTES;
         if (file.toFile().length() < most) {
@@ -49,12 +55,14 @@ record History(Path file) {
         }
     }
 
-    /** Adds one however full it is. */
+    /**
+ * Appends regardless of the size limit.
+ */
     void force(Moment moment) {
         try {
             var line = (JSON.writeValueAsString(moment) + "\n").getBytes(UTF_8);
             try (var channel = FileChannel.open(file, CREATE, APPEND)) {
-                var _ = channel.write(ByteBuffer.wrap(line)); // in one piece, beside other writers
+                var _ = channel.write(ByteBuffer.wrap(line)); // a single write, as others append too
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -15,7 +15,9 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 
-/** Tells each second where the learner is. */
+/**
+ * An event source that publishes the learner's progress every second.
+ */
 public final class LessonSource implements Source {
     private static final Duration PAUSE = Duration.ofSeconds(1);
 
@@ -40,7 +42,7 @@ public final class LessonSource implements Source {
             return Optional.of(
                     tutor.look().map(it -> it.event(desk.notice())).orElseGet(this::none));
         } catch (BadLesson | LabFailure | UncheckedIOException _) {
-            return Optional.empty(); // a lesson or a lab is being replaced under our eyes
+            return Optional.empty(); // a lesson or a lab is being replaced concurrently
         }
     }
 

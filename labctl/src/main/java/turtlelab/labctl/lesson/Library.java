@@ -19,7 +19,9 @@ import turtlelab.labctl.lab.Programs;
  * The lessons that come with labctl: a checkout's folder {@code lessons}, else those of the jar.
  */
 public final class Library {
-    /** Jars need not list folders, so a file of it is asked for. */
+    /**
+ * A known file to look up, since jars need not list directories.
+ */
     private static final String ANCHOR = "README.md";
 
     private Library() {}
@@ -38,7 +40,7 @@ public final class Library {
         var anchor = Library.class.getResource("lessons/" + ANCHOR);
         if (anchor == null) {
             throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION, "this labctl has no lessons: build it anew");
+                    LabFailure.Kind.CONFIGURATION, "this labctl has no lessons: rebuild it");
         }
         return around(anchor);
     }

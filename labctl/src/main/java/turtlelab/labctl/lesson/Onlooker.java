@@ -22,7 +22,9 @@ import turtlelab.labctl.fault.Book;
 import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Looks at a lab for a lesson: once, at all nodes together, and only for what is asked. */
+/**
+ * An observer that probes all nodes of a lab concurrently, collecting only what a lesson's conditions need.
+ */
 record Onlooker(LiveLab lab, List<Clauses> asked) {
     private static final Duration LIMIT = Duration.ofSeconds(2);
     private static final String PROBE = "lesson-probe";
@@ -33,7 +35,9 @@ record Onlooker(LiveLab lab, List<Clauses> asked) {
         }
     }
 
-    /** What is known of a lab without a look: its names and URLs. */
+    /**
+ * What is known without probing: node names and URLs.
+ */
     static Scene outline(LiveLab lab) {
         var nodes =
                 lab.lab().nodes().stream()
@@ -47,10 +51,9 @@ record Onlooker(LiveLab lab, List<Clauses> asked) {
     }
 
     /**
-     * Looks.
-     *
-     * @param measures whether to time a write, where that is asked
-     */
+ * Probes the lab.
+ * @param measures whether to time a write, if a condition needs that
+ */
     Scene look(boolean measures) throws InterruptedException {
         var all = InParallel.map(lab.lab().nodes(), this::see);
         var answering = all.stream().filter(it -> it.status().isPresent()).toList();
@@ -130,7 +133,7 @@ record Onlooker(LiveLab lab, List<Clauses> asked) {
         try {
             return Optional.of(peerPort(node).clusterId());
         } catch (IOException _) {
-            return Optional.empty(); // it does not tell
+            return Optional.empty(); // no response
         }
     }
 

@@ -15,17 +15,23 @@ import turtlelab.classroom.lesson.progress.Progress;
 import turtlelab.drivers.exec.Command;
 import turtlelab.join.base.Deadline;
 
-/** Plays the lines of a solution or of a start state, as a learner would type them. */
+/**
+ * A runner for the lines of a solution or a start state, as a learner would type them.
+ */
 record Player(Workbench bench, Tutor tutor, Lesson lesson, Consumer<String> shown) {
     /** Enough for a very busy machine; a wait ends as soon as it can. */
     static final Duration LIMIT = Duration.ofSeconds(60);
 
     static final Duration PAUSE = Duration.ofMillis(300);
 
-    /** A client's request may fall into an election. */
+    /**
+ * A client request may run into an election.
+ */
     private static final int TRIES = 3;
 
-    /** Plays one; returns what went otherwise than it says. */
+    /**
+ * Runs one line; returns how it deviated from the expectation, if it did.
+ */
     Optional<String> play(Line line, Progress progress) throws InterruptedException {
         return switch (line) {
             case Line.Run run -> run(run, progress);
@@ -33,7 +39,7 @@ record Player(Workbench bench, Tutor tutor, Lesson lesson, Consumer<String> show
                 shown.accept("(waiting for %s)".formatted(state));
                 yield await(progress, it -> it.endsWith(state))
                         .map(_ -> Optional.<String>empty())
-                        .orElse(Optional.of("this has not come true in a minute: " + state));
+                        .orElse(Optional.of("this condition was not met within a minute: " + state));
             }
         };
     }
@@ -45,7 +51,7 @@ record Player(Workbench bench, Tutor tutor, Lesson lesson, Consumer<String> show
                         ? await(progress, it -> it.names().know(all)).map(Story::names)
                         : Optional.of(new Names(Scene.NOTHING, Map.of()));
         if (names.isEmpty()) {
-            return Optional.of("a name in braces stands for nothing: labctl " + all);
+            return Optional.of("a placeholder has no value: labctl " + all);
         }
         var words = run.words().stream().map(names.get()::in).toList();
         var input = names.get().in(run.input());
@@ -60,7 +66,7 @@ record Player(Workbench bench, Tutor tutor, Lesson lesson, Consumer<String> show
         return (ran.exit() != 0) == run.fails()
                 ? Optional.empty()
                 : Optional.of(
-                        "`%s` should %s, and has ended with %d: %s"
+                        "`%s` should %s, but exited with %d: %s"
                                 .formatted(
                                         typed,
                                         run.fails() ? "fail" : "succeed",

@@ -9,12 +9,10 @@ import turtlelab.classroom.lesson.Lesson;
 import turtlelab.join.base.Json;
 
 /**
- * Goes through a lesson by the verbs of {@code labctl lesson}, as a learner does who lets each step
- * be solved.
- *
- * @param labctl runs a command in a folder that has no lab
- * @param shown gets what that learner would see
- * @param stage gets a few words now and then
+ * A verifier that walks through a lesson with the {@code labctl lesson} commands, running each step's solution.
+ * @param labctl runs a command in a directory without a lab
+ * @param shown receives what a learner would see
+ * @param stage receives short progress messages
  */
 public record Proof(
         Function<List<String>, Workbench.Ran> labctl,
@@ -23,7 +21,9 @@ public record Proof(
     private static final int GREEN = 0;
     private static final int RED = 7;
 
-    /** Ends a proof at the first thing that is not as it must be. */
+    /**
+ * An exception that ends the verification at the first failure.
+ */
     private static final class Disproved extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -33,16 +33,15 @@ public record Proof(
     }
 
     /**
-     * What is wrong with the lesson; empty when it is proved.
-     *
-     * @param named the words behind {@code lesson start}
-     */
+ * The first defect of the lesson; empty if it passes.
+ * @param named the arguments of {@code lesson start}
+ */
     public Optional<String> flaw(Lesson lesson, List<String> named) {
         try {
             expect("it does not start", "start", named);
             for (int number = 1; number <= lesson.steps().size(); number++) {
                 if (number > 1) {
-                    expect("it does not go on", "next", List.of());
+                    expect("it does not advance", "next", List.of());
                 }
                 step(lesson.step(number).name());
             }
@@ -56,7 +55,7 @@ public record Proof(
 
     private void step(String name) throws Disproved {
         if (!isRed("step '%s'".formatted(name))) {
-            stage.accept(name + " is not played: there is no etcd on the PATH");
+            stage.accept(name + " is skipped: there is no etcd on the PATH");
             return;
         }
         expect("the solution of '%s' fails".formatted(name), "solve", List.of("--strict"));
@@ -64,7 +63,9 @@ public record Proof(
         stage.accept(name + " was red, and is green");
     }
 
-    /** Sees it red, unless it is a recorded step. */
+    /**
+ * Requires the check to fail; returns false for a recorded step.
+ */
     private boolean isRed(String what) throws Disproved {
         var ran = labctl.apply(List.of("lesson", "check", "--json"));
         if (ran.exit() == GREEN && Json.read(ran.said()).path("recorded").asBoolean()) {

@@ -20,7 +20,9 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.lab.background.OwnJava;
 
-/** The name server or discovery service of a lesson: a labctl each, which {@code down} ends. */
+/**
+ * The name server and discovery service of a lesson. Each is a labctl process that {@code down} stops.
+ */
 record Services(LabFolder folder) {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
     private static final List<String> VERBS = List.of("dns", "discovery");
@@ -31,7 +33,9 @@ record Services(LabFolder folder) {
         return VERBS.contains(words.getFirst()) && words.contains("serve");
     }
 
-    /** Whether a command of this verb may need one. */
+    /**
+ * Whether this command may need a service.
+ */
     static boolean mayServe(String verb) {
         return VERBS.stream().anyMatch(verb::startsWith);
     }

@@ -9,10 +9,9 @@ import turtlelab.classroom.lesson.check.Names;
 import turtlelab.classroom.lesson.progress.Progress;
 
 /**
- * The lesson that runs, after one look at its lab.
- *
- * @param isRecorded whether this step is only read, since it needs an etcd and there is none
- * @param unmet the sentences of its conditions that are not met
+ * The state of the current lesson after one check of its lab.
+ * @param isRecorded whether this step is read-only, because it needs etcd and none is installed
+ * @param unmet the sentences of its unmet conditions
  */
 public record Sitting(
         Lesson lesson, Progress progress, Names names, boolean isRecorded, List<String> unmet) {
@@ -26,7 +25,9 @@ public record Sitting(
         return unmet.contains(Tutor.GONE) || unmet.contains(Tutor.NOT_READY);
     }
 
-    /** What is to read of this step. */
+    /**
+ * The text of this step.
+ */
     public String text() {
         return names.in(step().recorded().filter(_ -> isRecorded).orElse(step().text()));
     }
@@ -50,7 +51,9 @@ public record Sitting(
                                                 .filter(_ -> progress.met())));
     }
 
-    /** All of it, as a page shows it. */
+    /**
+ * The whole state as an event for the page.
+ */
     public Event.Lesson event(Optional<String> notice) {
         return new Event.Lesson(
                 lesson.name(),

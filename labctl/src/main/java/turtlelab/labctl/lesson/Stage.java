@@ -25,13 +25,14 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.setting.Settings;
 
 /**
- * Makes a start state. Its nodes are processes of this machine with the usual names; addresses,
- * ports and heap are those of the learner's lab file.
+ * A builder of a lesson's start state. Its nodes are local processes with the default names; addresses, ports and heap come from the learner's lab file.
  */
 record Stage(Workbench bench, Player player, Progress progress) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
-    /** Raises it; no lab may stand. */
+    /**
+ * Creates the start state; no lab may exist.
+ */
     void set(Start start) throws InterruptedException {
         new Services(bench.folder()).start(start);
         play(start.first());
@@ -109,7 +110,7 @@ record Stage(Workbench bench, Player player, Progress progress) {
             BooleanSupplier put =
                     () -> client.put(key.getKey(), key.getValue()).found().isPresent();
             if (!Deadline.in(Player.LIMIT, bench.time()).await(Player.PAUSE, put)) {
-                throw failed("the cluster does not take the key " + key.getKey());
+                throw failed("the cluster does not accept the key " + key.getKey());
             }
         }
     }

@@ -20,13 +20,17 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lab.Seat;
 
-/** Looks over the learner's shoulder: judges the step that runs, and remembers what was asked. */
+/**
+ * A checker that evaluates the current step against the lab and records the learner's progress.
+ */
 public final class Tutor {
-    /** Under this name a lab keeps the name of the lesson that has made it. */
+    /**
+ * The key under which a lab stores the name of the lesson that created it.
+ */
     static final String MARK = "lesson";
 
     static final String NOT_READY =
-            "The lab of this step is not ready. If nothing raises it now: `labctl lesson reset`.";
+            "The lab of this step is not ready. If it is not being created: `labctl lesson reset`.";
     static final String GONE =
             "The lab of this lesson is gone. `labctl lesson reset` begins the lesson again.";
 
@@ -42,7 +46,9 @@ public final class Tutor {
         this.hasEtcd = programs.onPath("etcd").isPresent();
     }
 
-    /** Looks, and notes it when the step is met; empty when no lesson runs. */
+    /**
+ * Checks the step and records it if met; empty if no lesson is active.
+ */
     public Optional<Sitting> look() throws InterruptedException {
         var progress = desk.progress();
         if (progress.isEmpty()) {
@@ -53,7 +59,9 @@ public final class Tutor {
                 sitting.unmet().isEmpty() ? note(sitting, it -> it.metAt(Book.now())) : sitting);
     }
 
-    /** Remembers what the learner has said or asked. */
+    /**
+ * Stores a change to the learner's progress.
+ */
     public Sitting note(Sitting sitting, UnaryOperator<Progress> change) {
         return sitting.with(desk.change(sitting.progress(), change));
     }
@@ -80,7 +88,9 @@ public final class Tutor {
         return hasEtcd || !start.needsEtcd();
     }
 
-    /** What has happened in this step, up to a look that is taken now. */
+    /**
+ * The observations of this step, including a new one.
+ */
     Story story(Lesson lesson, Progress progress) throws InterruptedException {
         var asked = lesson.step(progress.step()).clauses();
         boolean measures = asked.anyMatch(it -> it.get(Word.WRITE_MS).isPresent());
@@ -95,7 +105,9 @@ public final class Tutor {
         return new Story(moments, names(lesson, scene, history));
     }
 
-    /** From now on what happens counts for this step. */
+    /**
+ * Marks the start of the step; only later events count for it.
+ */
     void begin(Lesson lesson, Progress progress) throws InterruptedException {
         var scene = scene(lesson, false);
         long now = Book.now();

@@ -21,12 +21,16 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lab.commands.CommandLog;
 
-/** Attends one command while a lesson runs, and adds it to the lesson's history. */
+/**
+ * A capture of one command run during a lesson, which it adds to the lesson's history.
+ */
 public final class Witness {
     /** The name of lessons among the readers of the {@link CommandLog}. */
     static final String READER = "lesson";
 
-    /** Set for what a command runs within itself, which is not the learner's doing. */
+    /**
+ * Set for nested commands, which the learner did not type.
+ */
     private static final String WITHIN = "LABCTL_WITNESSED";
 
     private static final Set<String> UNATTENDED = Set.of("lesson", "view", "room", "help");
@@ -42,7 +46,9 @@ public final class Witness {
     private final Echo echo = new Echo();
     private final boolean wasForeign;
 
-    /** One for the command of these words. */
+    /**
+ * Creates a capture for the command with these arguments.
+ */
     public Witness(LabFolder folder, List<String> words, Map<String, String> environment) {
         this.folder = folder;
         this.desk = new Desk(folder);
@@ -51,7 +57,9 @@ public final class Witness {
         this.wasForeign = folder.isRecorded() && folder.kept(Tutor.MARK).isEmpty();
     }
 
-    /** Whether a lesson wants to know of this command. */
+    /**
+ * Whether an active lesson needs this command captured.
+ */
     public static boolean isWanted(
             LabFolder folder, List<String> words, Map<String, String> environment) {
         return new CommandLog(folder, READER).isOn()
@@ -61,14 +69,18 @@ public final class Witness {
                 && !Services.isOne(words);
     }
 
-    /** What the command shall run with. */
+    /**
+ * The environment for the command.
+ */
     public Map<String, String> environment() {
         var marked = new HashMap<>(environment);
         marked.put(WITHIN, "true");
         return marked;
     }
 
-    /** Brings back a service that the command needs; returns the streams for it. */
+    /**
+ * Restarts a service that the command needs; returns the streams for the command.
+ */
     public Streams begin(Streams streams) {
         try {
             var progress = desk.progress().filter(it -> it.hasBegun() && !it.isFinished());
@@ -78,14 +90,16 @@ public final class Witness {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (BadLesson _) {
-            return streams; // its files are damaged, as the next check will tell
+            return streams; // the lesson's files are damaged; the next check reports it
         }
         return Collections.disjoint(Call.beforeKeys(words), UNHEARD)
                 ? new Streams(streams.in(), echo.of(streams.out()), echo.of(streams.err()))
                 : streams;
     }
 
-    /** The command has ended. Whatever goes wrong here, its exit code stands. */
+    /**
+ * Records the finished command. A failure here does not change its exit code.
+ */
     public void end(int exit, Supplier<Optional<LiveLab>> lab) {
         try {
             var runs = desk.progress().filter(it -> !it.isFinished());
@@ -101,7 +115,7 @@ public final class Witness {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (BadLesson | LabFailure | UncheckedIOException _) {
-            return; // the next check meets the same trouble, and tells of it
+            return; // the next check hits the same error and reports it
         }
     }
 
@@ -116,7 +130,9 @@ public final class Witness {
         desk.history().add(new Moment(at, new Call(words, exit, echo.text(), at(scene)), scene));
     }
 
-    /** The one node that the command names, by its words or else by its environment. */
+    /**
+ * The single node that the command targets, by its arguments or else its environment.
+ */
     private String at(Scene scene) {
         var typed = String.join(" ", words);
         var named =

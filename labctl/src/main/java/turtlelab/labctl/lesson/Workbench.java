@@ -8,9 +8,13 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Programs;
 
-/** What a lesson needs of the labctl that it runs in. */
+/**
+ * The services that a lesson needs from the labctl that runs it.
+ */
 public interface Workbench {
-    /** How a command has ended, and what it has printed. */
+    /**
+ * The exit code and output of a command.
+ */
     record Ran(int exit, String said) {}
 
     LabFolder folder();
@@ -21,15 +25,21 @@ public interface Workbench {
 
     Optional<LiveLab> raised();
 
-    /** The lab that the learner's file describes; asked only while none is raised. */
+    /**
+ * The lab that the learner's file describes; called only while no lab exists.
+ */
     Lab described();
 
     /** This lab in the learner's folder. */
     LiveLab live(Lab lab);
 
-    /** Runs a command of labctl at the learner's lab; nobody sees what it prints. */
+    /**
+ * Runs a labctl command against the learner's lab, capturing its output.
+ */
     Ran run(List<String> words, String input);
 
-    /** Tells the learner what takes time. */
+    /**
+ * Shows a progress line to the learner.
+ */
     void tell(String line);
 }

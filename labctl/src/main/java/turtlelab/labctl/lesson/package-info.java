@@ -1,4 +1,6 @@
-/** Lessons in a lab: their start states, what is seen of the cluster, where a learner is. */
+/**
+ * Lessons in a lab: start states, cluster observation and the learner's progress.
+ */
 @NullMarked
 package turtlelab.labctl.lesson;
 

@@ -7,7 +7,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import turtlelab.join.motion.Sight;
 
-/** What has changed between two looks at the nodes, as clauses. */
+/**
+ * A formatter of the differences between two sets of Raft status reports, as clauses.
+ */
 final class Changes {
 
     private Changes() {}
@@ -43,7 +45,7 @@ final class Changes {
         return switch (standing.office()) {
             case LEADER -> "leads in term " + term;
             case CANDIDATE -> "is a candidate in term " + term;
-            case ASKING -> "asks whether it could win term " + (term + 1);
+            case ASKING -> "starts a pre-vote for term " + (term + 1);
             case FOLLOWER, LEARNER ->
                     standing.leader().isEmpty()
                             ? "knows no leader in term " + term
@@ -51,7 +53,9 @@ final class Changes {
         };
     }
 
-    /** Empty unless it is for another: that a candidate votes for itself is no news. */
+    /**
+ * Empty unless the vote is for another node, since a candidate always votes for itself.
+ */
     private static String vote(Sight sight) {
         var standing = sight.standing();
         return standing.vote().isEmpty() || standing.vote().equals(standing.self())

@@ -8,7 +8,9 @@ import turtlelab.classroom.event.Source;
 import turtlelab.join.motion.Pace;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Follows the pace of the lab's time. */
+/**
+ * An event source that publishes changes of the lab clock's speed.
+ */
 record ClockSource(Supplier<LiveLab> lab) implements Source {
 
     private static final Duration LOOK = Duration.ofMillis(100);

@@ -14,9 +14,7 @@ import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.warden.GateLine;
 
 /**
- * On to the next event: time leaps from deadline to deadline until a message comes or a role
- * changes. By hand every message counts. In slow motion heartbeats do not, and time is slow again
- * shortly before a node's patience ends. Each leap ends by itself, also when labctl is killed.
+ * An operation that advances lab time from deadline to deadline until a message is sent or a role changes. In manual mode every message counts. In slow motion heartbeats do not, and it stops shortly before an election timer expires. Each step is bounded, even if labctl is killed.
  */
 final class Leap {
 
@@ -24,10 +22,14 @@ final class Leap {
     private static final Duration LONGEST = Duration.ofMillis(200);
     private static final Duration SHORTEST = Duration.ofMillis(1);
 
-    /** For a node to tick, and for what it sends to reach the relay. */
+    /**
+ * Time for a node to tick and for its messages to reach the relay.
+ */
     private static final Duration ECHO = Duration.ofMillis(30);
 
-    /** Nothing that has begun stays without a consequence for so many election timeouts. */
+    /**
+ * Anything in progress has an effect within this many election timeouts.
+ */
     private static final int TIMEOUTS = 3;
 
     private static final Duration PATIENCE = Duration.ofSeconds(20);
@@ -46,7 +48,9 @@ final class Leap {
         this.before = lenses.get();
     }
 
-    /** Says how far time went, and why it stopped there. */
+    /**
+ * Advances time; returns how far it went and why it stopped.
+ */
     String make() throws IOException, InterruptedException {
         var walking = start.messages().stream().filter(it -> !it.routine()).findFirst();
         if (start.pace() != Pace.HAND && walking.isPresent()) {
@@ -74,7 +78,7 @@ final class Leap {
             var now = sights;
             var why = change(now).or(() -> message(state));
             if (why.isEmpty() && notice.isPositive()) {
-                why = impatient(now).map(name -> "the patience of " + name + " is about to end");
+                why = impatient(now).map(name -> "the election timer of " + name + " is about to expire");
             }
             if (why.isPresent()) {
                 return why.get();

@@ -12,7 +12,9 @@ import turtlelab.join.motion.Sight;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
-/** A connection on which one turtled reports its Raft state. For one thread. */
+/**
+ * A connection on which one turtled reports its Raft state. Not thread-safe.
+ */
 interface LensLine extends Closeable {
 
     static LensLine open(LiveLab lab, NodeSpec node) throws IOException {
@@ -22,16 +24,22 @@ interface LensLine extends Closeable {
                 : new Local(new LabSocket(data).call());
     }
 
-    /** Whether the node has a lens that can be reached from here. */
+    /**
+ * Whether the node has a Raft inspector that is reachable from here.
+ */
     static boolean reaches(LiveLab lab, NodeSpec node) {
         return lab.lab().engine() == Engine.TURTLED
                 && (lab.keepsFilesHere(node) || lab.driver() instanceof MachineDriver);
     }
 
-    /** Asks a question of {@link Sight}. */
+    /**
+ * Sends one of the requests defined by {@link Sight}.
+ */
     void ask(String question) throws IOException;
 
-    /** The answer; after a {@link SocketTimeoutException} it may still come. */
+    /**
+ * Reads the response; after a {@link SocketTimeoutException} it may still arrive.
+ */
     Sight answer(Duration timeout) throws IOException;
 
     /** A connection to a socket on this host. */

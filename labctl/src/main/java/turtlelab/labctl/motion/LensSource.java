@@ -16,7 +16,9 @@ import turtlelab.join.motion.Pace;
 import turtlelab.join.motion.Sight;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Follows the lens of each node that the lab has now, on a thread for each. */
+/**
+ * An event source that polls the Raft inspector of each current node, with one thread per node.
+ */
 final class LensSource implements Source {
 
     private static final Duration ROUND = Duration.ofMillis(250);
@@ -45,7 +47,7 @@ final class LensSource implements Source {
                     if (!threads.containsKey(node) && LensLine.reaches(now, node)) {
                         var teller = new SightTeller(node.name(), names, listener);
                         Runnable work = () -> followNode(now, node, teller);
-                        threads.put(node, Thread.ofVirtual().name("lens").start(work));
+                        threads.put(node, Thread.ofVirtual().name("raft-inspector").start(work));
                     }
                 }
                 now.time().pause(now.driver() instanceof MachineDriver ? SSH_ROUND : ROUND);
@@ -55,7 +57,9 @@ final class LensSource implements Source {
         }
     }
 
-    /** Ends with the node's daemon; the next round finds the next one. */
+    /**
+ * Returns when the node's daemon exits; the next scan connects to its successor.
+ */
     private void followNode(LiveLab lab, NodeSpec node, SightTeller teller) {
         try (var lens = LensLine.open(lab, node)) {
             for (var before = Optional.<Sight>empty(); ; ) {
@@ -73,7 +77,9 @@ final class LensSource implements Source {
         }
     }
 
-    /** A sight only hints at these; others fetch what it is. */
+    /**
+ * A report only signals these changes; other sources fetch the details.
+ */
     private void compare(NodeSpec node, Optional<Sight> before, Sight now) {
         if (before.filter(it -> it.failures() == now.failures()).isEmpty()) {
             failing.accept(node.name());
@@ -85,7 +91,7 @@ final class LensSource implements Source {
             try {
                 return lens.answer(PATIENCE);
             } catch (SocketTimeoutException _) {
-                // it is paused; a new call would only queue up
+                // paused; another request would only queue up
             }
         }
     }

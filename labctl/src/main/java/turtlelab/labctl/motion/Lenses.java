@@ -14,7 +14,9 @@ import turtlelab.join.motion.Sight;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Relayed;
 
-/** The lenses of all nodes that run now and are not paused. For one thread. */
+/**
+ * A set of connections to the Raft inspectors of all running, unpaused nodes. Not thread-safe.
+ */
 final class Lenses implements Closeable {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
@@ -41,12 +43,14 @@ final class Lenses implements Closeable {
     private void call(NodeSpec node) {
         try {
             lines.put(node.name(), LensLine.open(lab, node));
-        } catch (IOException _) { // it starts or ends just now
+        } catch (IOException _) { // it is starting or exiting
             return;
         }
     }
 
-    /** By the names of those that answer; who does not is not asked again. */
+    /**
+ * The reports by node name. A node that fails to respond is not queried again.
+ */
     Map<String, Sight> look() {
         var sights = new LinkedHashMap<String, Sight>();
         for (var line : lines.entrySet()) {
@@ -63,11 +67,9 @@ final class Lenses implements Closeable {
     }
 
     /**
-     * The sights, once it is sure that all members would be slowed alike: a leader whose clock is
-     * slower than its followers' would trust itself for too long.
-     *
-     * @throws LabFailure when it is not
-     */
+ * The reports, after verifying that all members follow the lab clock: a leader with a slower clock than its followers' would trust its leadership for too long.
+ * @throws LabFailure if one does not
+ */
     Map<String, Sight> ofFollowers() {
         long before = Clock.SYSTEM.nanos();
         var sights = look();
@@ -79,7 +81,7 @@ final class Lenses implements Closeable {
                 throw refusal("%s is not behind the relay", name, "`labctl restart " + name + "`");
             }
             if (silent.contains(name)) {
-                throw refusal("%s does not answer", name, "`labctl restart " + name + "`");
+                throw refusal("%s does not respond", name, "`labctl restart " + name + "`");
             }
             if (sight != null) {
                 check(name, sight, before, after);
@@ -91,12 +93,12 @@ final class Lenses implements Closeable {
     private void check(String name, Sight sight, long before, long after) {
         var timing = sight.timing();
         if (!timing.followsLab() || timing.machine() - before < 0 || timing.machine() - after > 0) {
-            throw refusal("%s has a clock of its own", name, "`labctl restart " + name + "`");
+            throw refusal("%s does not follow the lab clock", name, "`labctl restart " + name + "`");
         }
         var nodes = lab.lab().nodes().stream().map(NodeSpec::name).toList();
         for (var member : sight.names().values()) {
             if (!nodes.contains(member)) {
-                throw refusal("the member %s is no node of this lab", member, "removing it");
+                throw refusal("the member %s is not a node of this lab", member, "removing it");
             }
         }
     }
@@ -104,7 +106,7 @@ final class Lenses implements Closeable {
     private static LabFailure refusal(String why, String name, String cure) {
         return new LabFailure(
                 LabFailure.Kind.REFUSED,
-                why.replace("%s", name) + ", so time goes on as before: " + cure + " helps");
+                why.replace("%s", name) + ", so the speed is unchanged: " + cure + " fixes this");
     }
 
     @Override

@@ -6,7 +6,9 @@ import java.util.function.Supplier;
 import turtlelab.classroom.event.Source;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Roles, logs, messages and the clock of a lab, as sources of its picture. */
+/**
+ * A factory for the view's event sources: roles, logs, messages and the clock.
+ */
 public final class Motion {
 
     private Motion() {}

@@ -11,17 +11,21 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Relayed;
 import turtlelab.labctl.relay.Passing;
 
-/** What users are told about the time of a lab. */
+/**
+ * The user-facing messages about a lab's clock speed.
+ */
 public record PaceWords(LiveLab lab) {
 
-    private static final String PICTURE = " The picture is live all the same.";
+    private static final String PICTURE = " The live view still works.";
 
     /** Whether slow motion works on this driver. */
     public static boolean isPossibleOn(Driver driver) {
         return driver.capabilities().contains(Capability.RELAY);
     }
 
-    /** Why the time of this lab cannot be slowed, by what it was raised with. */
+    /**
+ * Why this lab's engine, driver or relay mode rules out slow motion.
+ */
     public Optional<String> obstacle() {
         if (lab.lab().engine() != Engine.TURTLED) {
             return Optional.of(
@@ -40,17 +44,21 @@ public record PaceWords(LiveLab lab) {
         return Optional.empty();
     }
 
-    /** How time runs, in a sentence. */
+    /**
+ * The clock speed, in a sentence.
+ */
     public static String headline(Pace pace) {
         return switch (pace) {
-            case FULL -> "Time runs at full speed.";
-            case TENTH -> "Time runs at a tenth, for all turtles.";
-            case HUNDREDTH -> "Time runs at a hundredth, for all turtles.";
-            case HAND -> "Time stands, for all turtles.";
+            case FULL -> "Time runs at normal speed.";
+            case TENTH -> "Time runs at a tenth of normal speed, for all turtles.";
+            case HUNDREDTH -> "Time runs at a hundredth of normal speed, for all turtles.";
+            case HAND -> "Time is paused, for all turtles.";
         };
     }
 
-    /** The same, and what becomes of messages. */
+    /**
+ * The same, plus its effect on messages.
+ */
     public String remark(Pace pace) {
         if (pace == Pace.FULL) {
             return headline(pace);
@@ -60,8 +68,8 @@ public record PaceWords(LiveLab lab) {
         }
         return headline(pace)
                 + (pace == Pace.HAND
-                        ? " Each message waits until you let it go."
-                        : " Messages walk, so that you can see them.");
+                        ? " Each message is held until you deliver it."
+                        : " Messages are delayed, so that you can see them.");
     }
 
     /** What clients will notice, a line for each. */
@@ -71,13 +79,13 @@ public record PaceWords(LiveLab lab) {
         }
         var lease =
                 pace == Pace.HAND
-                        ? "No lease ends meanwhile."
+                        ? "No lease expires meanwhile."
                         : "A lease of 10 s now lasts %d s."
                                 .formatted(pace.stretch(Duration.ofSeconds(10)).toSeconds());
         return List.of(
                 "`labctl ctl` waits longer. etcdctl gives up after 5 s: add --command-timeout 10m.",
-                "A write that timed out may still be done.",
-                lease + " Keys of the v2 API with a TTL go by the wall clock.");
+                "A write that timed out may still be applied.",
+                lease + " Keys of the v2 API with a TTL use the wall clock.");
     }
 
     /** A message in a few words. */

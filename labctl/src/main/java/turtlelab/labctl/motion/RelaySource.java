@@ -17,7 +17,9 @@ import turtlelab.labctl.relay.Lookout;
 import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.warden.GateLine;
 
-/** Follows the messages and bytes at the lab's relays, through whichever warden lives. */
+/**
+ * An event source for the messages and bytes at the lab's relays. It reconnects when the fault daemon restarts.
+ */
 record RelaySource(Supplier<LiveLab> lab) implements Source {
 
     private static final Duration LOOK = Duration.ofMillis(50);
@@ -33,7 +35,7 @@ record RelaySource(Supplier<LiveLab> lab) implements Source {
                     tell(news, held, listener);
                     lab.get().time().pause(news.races() ? AGAIN : LOOK);
                 }
-            } catch (IOException _) { // there is no warden, and what he held has gone with him
+            } catch (IOException _) { // the fault daemon is gone, and its held messages with it
                 if (!Thread.currentThread().isInterrupted()) {
                     held.values().forEach(it -> listener.accept(event(it.lost())));
                 }

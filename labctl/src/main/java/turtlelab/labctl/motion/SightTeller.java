@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.classroom.event.Event;
 import turtlelab.join.motion.Sight;
 
-/** Makes events of the sights of one node's daemon, no more often than a picture needs them. */
+/**
+ * A converter of one node's Raft status reports into events, rate-limited to what the view needs.
+ */
 final class SightTeller {
 
     private final String node;
@@ -28,10 +30,14 @@ final class SightTeller {
     private List<Long> marks = List.of();
     private boolean wantsLog;
 
-    /** The log grows too quickly for the eye; so the node is busy, and is asked less often. */
+    /**
+ * The log grows too fast to follow visually, so the node is polled less often.
+ */
     private boolean races;
 
-    /** Something that is due again and again. */
+    /**
+ * A timer that is due at most once per period.
+ */
     private static final class Rhythm {
         private final long period;
         private @Nullable Long last;
@@ -50,24 +56,27 @@ final class SightTeller {
     }
 
     /**
-     * Has told nothing yet.
-     *
-     * @param names of nodes by their IDs; shared with the tellers of the others
-     */
+ * Creates an emitter.
+ * @param names node names by ID; shared with the other nodes' emitters
+ */
     SightTeller(String node, Map<String, String> names, Consumer<Event> listener) {
         this.node = node;
         this.names = names;
         this.listener = listener;
     }
 
-    /** What to ask now: for entries only as often as they are told, since they are the work. */
+    /**
+ * The next request. Log entries are expensive, so they are requested only as often as they are emitted.
+ */
     String question(long now) {
         wantsLog = (races ? racingLogs : logs).strikes(now);
         long term = tail.isEmpty() ? 0 : tail.lastEntry().getValue().term();
         return wantsLog ? Sight.question(lastIndex(), term) : Sight.QUESTION;
     }
 
-    /** Until the next question. */
+    /**
+ * The delay before the next request.
+ */
     Duration pause() {
         return Duration.ofMillis(races ? 150 : 50);
     }
@@ -77,11 +86,10 @@ final class SightTeller {
     }
 
     /**
-     * Tells what is new, and now and then all of it, for a picture that has lost sight of the node.
-     *
-     * @param sight the answer to the last {@link #question}
-     * @param now in nanoseconds
-     */
+ * Emits the changes, and periodically the full state for a view that lost track of the node.
+ * @param sight the response to the last {@link #question}
+ * @param now in nanoseconds
+ */
     void tell(Sight sight, long now, boolean slowed) {
         names.put(sight.standing().self(), node);
         var seen = role(sight);
@@ -133,7 +141,9 @@ final class SightTeller {
         }
     }
 
-    /** What the new entries do not go on from may have been replaced, also by a snapshot. */
+    /**
+ * If the new entries do not continue the tail, it may have been replaced, also by a snapshot.
+ */
     private void keep(List<Event.Entry> fresh, long last) {
         long first = fresh.isEmpty() ? last + 1 : fresh.getFirst().index();
         if (first != lastIndex() + 1) {

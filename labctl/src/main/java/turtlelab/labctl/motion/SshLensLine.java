@@ -31,7 +31,7 @@ final class SshLensLine implements LensLine {
             "systemctl is-active --quiet turtled && exec turtled lab-switch \"$0\" -";
 
     private final Process ssh;
-    private Future<String> response = CompletableFuture.completedFuture("nothing was asked");
+    private Future<String> response = CompletableFuture.completedFuture("no request was sent");
 
     SshLensLine(SshShell machine, Path data) throws IOException {
         var command = Command.of("/bin/sh", "-c", FORWARD, data.toString());
@@ -51,7 +51,7 @@ final class SshLensLine implements LensLine {
                                 Objects.requireNonNullElse(
                                         ssh.inputReader(UTF_8).readLine(), "connection closed"));
         response = read;
-        Thread.ofPlatform().daemon().name("lens-ssh").start(read); // a pipe has no read timeout
+        Thread.ofPlatform().daemon().name("raft-inspector-ssh").start(read); // a pipe has no read timeout
     }
 
     @Override

@@ -15,8 +15,7 @@ import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.warden.GateLine;
 
 /**
- * Slows the time of a lab, and moves it by hand. Steps return what came of them, as sentences; what
- * cannot be done is a {@link LabFailure}.
+ * A controller that slows a lab's clock or steps it manually. Steps return their outcome as sentences, and throw {@link LabFailure} if they are not possible.
  */
 public record Timekeeper(LiveLab lab) {
 
@@ -25,7 +24,9 @@ public record Timekeeper(LiveLab lab) {
     private static final Duration GLANCE = Duration.ofMillis(20);
     private static final Duration ARRIVAL = Duration.ofSeconds(10);
 
-    /** For a node to sync what it got, and for its answer to reach the relay. */
+    /**
+ * Time for a node to sync what it received and for its response to reach the relay.
+ */
     private static final Duration ECHO = Duration.ofMillis(100);
 
     private interface Call<T> {
@@ -37,7 +38,9 @@ public record Timekeeper(LiveLab lab) {
         return lab.lodge().pace() == Pace.HAND ? call(gate -> gate.state().held()) : List.of();
     }
 
-    /** Returns when all nodes go by this pace. */
+    /**
+ * Sets the clock speed and returns once all nodes use it.
+ */
     public void set(Pace pace) throws InterruptedException {
         if (pace == Pace.FULL && lab.lodge().pace() == Pace.FULL) {
             return;
@@ -67,10 +70,12 @@ public record Timekeeper(LiveLab lab) {
         }
     }
 
-    /** Lets time go on to the next event. */
+    /**
+ * Advances time to the next event.
+ */
     public List<String> next() throws InterruptedException {
         if (lab.lodge().pace() == Pace.FULL) {
-            throw refusal("time runs at full speed: run `labctl time hand` or `labctl time tenth`");
+            throw refusal("time runs at normal speed: run `labctl time manual` or `labctl time 0.1x`");
         }
         return call(
                 gate -> {
@@ -80,7 +85,9 @@ public record Timekeeper(LiveLab lab) {
                 });
     }
 
-    /** Lets this message go, or else the oldest; returns when it has arrived. */
+    /**
+ * Delivers this message, or else the oldest; returns when it has arrived.
+ */
     public List<String> go(Optional<Long> number) throws InterruptedException {
         requireHand();
         return call(
@@ -104,7 +111,7 @@ public record Timekeeper(LiveLab lab) {
         lab.time().pause(ECHO);
         var after = lenses.look();
         return Stream.of(
-                        List.of("Message " + PaceWords.describe(message) + " has gone"),
+                        List.of("Message " + PaceWords.describe(message) + " was delivered"),
                         Changes.ofRoles(before, after),
                         Changes.ofLogs(before, after))
                 .flatMap(List::stream)
@@ -116,7 +123,9 @@ public record Timekeeper(LiveLab lab) {
         return gate.state().messages().stream().anyMatch(it -> it.number() == message.number());
     }
 
-    /** Loses this message. */
+    /**
+ * Drops this message.
+ */
     public List<String> lose(long number) throws InterruptedException {
         requireHand();
         return call(
@@ -125,7 +134,7 @@ public record Timekeeper(LiveLab lab) {
                     if (!gate.lose(number)) {
                         throw notHeld(number);
                     }
-                    return List.of("Message " + PaceWords.describe(message) + " is lost.");
+                    return List.of("Message " + PaceWords.describe(message) + " was dropped.");
                 });
     }
 
@@ -142,7 +151,7 @@ public record Timekeeper(LiveLab lab) {
 
     private void requireHand() {
         if (lab.lodge().pace() != Pace.HAND) {
-            throw refusal("messages are held only while time stands: run `labctl time hand`");
+            throw refusal("messages are held only while time is paused: run `labctl time manual`");
         }
     }
 
@@ -155,7 +164,7 @@ public record Timekeeper(LiveLab lab) {
             }
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "the lab's warden, which keeps its time, does not answer (%s): run `%s`"
+                    "the lab's fault daemon, which controls its clock, does not respond (%s): run `%s`"
                             .formatted(
                                     Reason.of(e),
                                     lab.lodge().isManned()

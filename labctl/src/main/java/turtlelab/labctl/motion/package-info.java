@@ -1,4 +1,6 @@
-/** What only the nodes and the relay know of a running lab, and the pace of its time. */
+/**
+ * Inspection of Raft state and relay traffic in a running lab, and control of its clock speed.
+ */
 @NullMarked
 package turtlelab.labctl.motion;
 

@@ -7,20 +7,23 @@ import turtlelab.join.quorum.Verdict;
 import turtlelab.join.quorum.Voters;
 
 /**
- * Works through changes of a cluster on paper, one at a time, as they would have to be done.
- *
- * @param lines what to tell, in order
- * @param allowed whether every step was
+ * A dry run of membership changes, applied one at a time.
+ * @param lines the output, in order
+ * @param allowed whether every step is safe
  */
 public record Sums(List<String> lines, boolean allowed) {
     public Sums {
         lines = List.copyOf(lines);
     }
 
-    /** Changes to work through: dead ones removed, living ones removed, members added. */
+    /**
+ * The changes to simulate: dead members removed, live members removed, members added.
+ */
     public record Plan(int removeDead, int remove, int add, boolean asLearners) {}
 
-    /** The sums for members of whom some are down. */
+    /**
+ * Simulates the plan for these voters, some of which may be down.
+ */
     public static Sums of(Voters now, Plan plan) {
         var sums = new Building(now);
         sums.lines.add(describe(now));
@@ -41,7 +44,9 @@ public record Sums(List<String> lines, boolean allowed) {
         return now + ": " + tolerance + ".";
     }
 
-    /** One verdict as lines for people. */
+    /**
+ * Formats one decision as output lines.
+ */
     public static List<String> told(String what, Verdict verdict) {
         return switch (verdict) {
             case Verdict.Allowed(var sums, var warning) -> {
@@ -54,7 +59,9 @@ public record Sums(List<String> lines, boolean allowed) {
         };
     }
 
-    /** The state of the paper. */
+    /**
+ * The mutable state of the dry run.
+ */
     private static final class Building {
         private final List<String> lines = new ArrayList<>();
         private Voters now;
@@ -68,7 +75,9 @@ public record Sums(List<String> lines, boolean allowed) {
             Verdict take(Building sums);
         }
 
-        /** Stops at the first step that is refused: those behind it would stand on it. */
+        /**
+ * Stops at the first refused step, since later steps depend on it.
+ */
         void each(int times, String what, Step step) {
             for (int i = 0; i < times && allowed; i++) {
                 var verdict = step.take(this);
@@ -94,7 +103,7 @@ public record Sums(List<String> lines, boolean allowed) {
         Verdict removeDead() {
             var verdict =
                     now.down() == 0
-                            ? new Verdict.Refused(now + ": nobody is down.", "remove a living one")
+                            ? new Verdict.Refused(now + ": no member is down.", "remove a live one")
                             : QuorumGuard.remove(now, false);
             now = verdict.allowed() ? gone(now.healthy()) : now;
             return verdict;

@@ -9,10 +9,14 @@ import turtlelab.join.cluster.Picture.Seen;
 import turtlelab.join.quorum.QuorumGuard;
 import turtlelab.join.quorum.Verdict;
 
-/** Asks the guard about a live cluster, as it is now. */
+/**
+ * A what-if analysis that applies the quorum guard to the current state of a live cluster.
+ */
 public record WhatIf(Picture picture) {
 
-    /** What ending these members' daemons now would do. */
+    /**
+ * The effect of stopping these members' daemons now.
+ */
     public Verdict ending(List<String> names) {
         var ending = names.stream().map(this::find).distinct().toList();
         var voting =
@@ -22,7 +26,9 @@ public record WhatIf(Picture picture) {
         return QuorumGuard.lose(picture.voters(), (int) voting);
     }
 
-    /** What taking this member out of the cluster would do. */
+    /**
+ * The effect of removing this member.
+ */
     public Verdict removing(String name) {
         var seen = find(name);
         return seen.member().learner()
@@ -31,7 +37,9 @@ public record WhatIf(Picture picture) {
                 : QuorumGuard.remove(picture.voters(), !seen.health().dead());
     }
 
-    /** What adding a member would do that may never start. */
+    /**
+ * The effect of adding a member that may never start.
+ */
     public Verdict adding(boolean asLearner) {
         return asLearner
                 ? QuorumGuard.addLearner(picture.voters(), picture.learners())

@@ -1,4 +1,6 @@
-/** What a change or a failure would do to a cluster's quorum, told before it happens. */
+/**
+ * Predictions of how a change or a failure would affect a cluster's quorum.
+ */
 @NullMarked
 package turtlelab.labctl.quorum;
 

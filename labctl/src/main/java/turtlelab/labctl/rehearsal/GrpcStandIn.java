@@ -15,7 +15,9 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Answers every unary call with no bytes, which is a valid message of any type. */
+/**
+ * A server whose response to every unary call is empty, which is a valid message of any type.
+ */
 record GrpcStandIn(Server server) implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
 

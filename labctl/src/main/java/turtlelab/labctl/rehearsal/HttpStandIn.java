@@ -19,7 +19,9 @@ import turtlelab.join.tls.Mint;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 
-/** Gives one answer to every HTTP request; it has the fields that each caller looks for. */
+/**
+ * An HTTP server with one fixed response, which has the fields that each caller needs.
+ */
 record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoCloseable {
     private static final String HOST = "127.0.0.1";
     private static final int PATIENCE_MILLIS = 60_000;
@@ -36,7 +38,9 @@ record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoC
         return start(listening(ServerSocketFactory.getDefault()), "http", Tls.NONE);
     }
 
-    /** With certificates as a lab has them, which are written to this folder for both ends. */
+    /**
+ * Starts with mutual TLS, as in a lab; writes the certificates for both sides to this folder.
+ */
     static HttpStandIn secured(Path folder) throws IOException {
         var end = Instant.now().plus(Duration.ofDays(1));
         var authorities = folder.resolve("stand-in-ca.crt");
@@ -59,7 +63,7 @@ record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoC
 
     private static HttpStandIn start(ServerSocket socket, String scheme, Tls tls) {
         var standIn = new HttpStandIn(socket, scheme, tls);
-        Thread.ofPlatform().daemon().name("stand-in").start(standIn::accept);
+        Thread.ofPlatform().daemon().name("stub-accept").start(standIn::accept);
         return standIn;
     }
 
@@ -71,7 +75,7 @@ record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoC
         try {
             for (int i = 0; i < MOST_CLIENTS; i++) {
                 var client = socket.accept();
-                Thread.ofPlatform().daemon().name("stand-in-" + i).start(() -> serve(client));
+                Thread.ofPlatform().daemon().name("stub-client-" + i).start(() -> serve(client));
             }
         } catch (IOException _) { // the socket was closed
         }
@@ -85,7 +89,7 @@ record HttpStandIn(ServerSocket socket, String scheme, Tls tls) implements AutoC
                 var _ = in.skip(bodyLength(in));
                 client.getOutputStream().write(ANSWER.getBytes(UTF_8));
             }
-        } catch (IOException _) { // the caller reports a missing answer
+        } catch (IOException _) { // the caller reports the missing response
         }
     }
 

@@ -17,9 +17,7 @@ import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.client.NodeClient;
 
 /**
- * Runs the commands that people type most, in a temporary folder. The classes that Java loads for
- * them go into the AOT cache that the launcher hands to every later start. Only speed depends on
- * it.
+ * The training run that executes the most common commands in a temporary folder. The classes it loads go into the AOT cache that the launcher passes to every later start. Only speed depends on it.
  */
 public final class Rehearsal {
     private static final Duration LIMIT = Duration.ofSeconds(60);
@@ -32,7 +30,9 @@ public final class Rehearsal {
         labctl = new Labctl(Labctl.session(environment, folder));
     }
 
-    /** Ends the JVM, with 0 when every command succeeded. */
+    /**
+ * Exits the JVM, with status 0 if every command succeeded.
+ */
     public static void main(String[] args) throws IOException {
         var folder = Files.createTempDirectory("labctl-rehearsal");
         int exit = 1;
@@ -40,7 +40,7 @@ public final class Rehearsal {
             play(folder);
             exit = 0;
         } catch (IOException | InterruptedException | RuntimeException e) {
-            System.err.println("the rehearsal went wrong: " + e);
+            System.err.println("AOT training failed: " + e);
         } finally {
             Tree.remove(folder);
         }
@@ -79,7 +79,9 @@ public final class Rehearsal {
         }
     }
 
-    /** What `up` and `status` ask a node. */
+    /**
+ * Sends the requests that `up` and `status` send to a node.
+ */
     private static void ask(String url, Tls tls) throws IOException {
         try (var http = NodeClient.transport(tls)) {
             var node = new NodeClient(http, url, LIMIT);
@@ -95,7 +97,7 @@ public final class Rehearsal {
         for (var line : lines) {
             int exit = labctl.run(line.split(" ", -1));
             if (exit != 0) {
-                throw new IOException("`labctl %s` ended with %d".formatted(line, exit));
+                throw new IOException("`labctl %s` exited with status %d".formatted(line, exit));
             }
         }
     }

@@ -1,4 +1,6 @@
-/** Fills labctl's AOT cache: plays the common commands once, against stand-ins for nodes. */
+/**
+ * The training run for labctl's AOT cache: runs the common commands once against stub servers.
+ */
 @NullMarked
 package turtlelab.labctl.rehearsal;
 

@@ -3,8 +3,7 @@ package turtlelab.labctl.relay;
 import java.nio.ByteBuffer;
 
 /**
- * Follows the frames that one turtled sends to another, and keeps the first bytes of each. What
- * does not begin with their magic, such as HTTP or TLS, is one frame without an end.
+ * An incremental parser of the frames between two turtled peers that keeps the first bytes of each. A stream without their magic number, such as HTTP or TLS, is treated as one endless frame.
  */
 final class Frames {
 
@@ -27,7 +26,9 @@ final class Frames {
         FOREIGN
     }
 
-    /** Takes bytes up to the end of a frame; true when that was a message. */
+    /**
+ * Consumes bytes up to the end of a frame; returns true if that frame was a Raft message.
+ */
     boolean advance(ByteBuffer bytes) {
         if (part == Part.BETWEEN) {
             part = Part.LENGTH;
@@ -75,12 +76,16 @@ final class Frames {
         return part == Part.FOREIGN;
     }
 
-    /** Of the message that has just ended. */
+    /**
+ * The header of the message just completed.
+ */
     Head head() {
         return Head.of(head);
     }
 
-    /** Of the frame that has just ended. */
+    /**
+ * The size of the frame just completed.
+ */
     int size() {
         return size;
     }

@@ -11,9 +11,7 @@ import turtlelab.join.motion.LabClock;
 import turtlelab.join.motion.Pace;
 
 /**
- * Keeps the messages of a slowed lab: they walk, so that the eye can follow, or are held until a
- * hand lets them go. It alone sets the lab's clock. What it has no room for is lost, which Raft
- * repairs. For any number of threads.
+ * The queue of Raft messages in a slowed lab: they are delayed so that a viewer can follow them, or held until delivered manually. It is the only writer of the lab's clock. Messages beyond its capacity are dropped, which Raft tolerates. Thread-safe.
  */
 public final class Gate {
 
@@ -30,11 +28,10 @@ public final class Gate {
     private long events;
 
     /**
-     * A message that waits.
-     *
-     * @param due by the machine's clock, unless it is held
-     * @param shown whether those who watch know of it
-     */
+ * A queued message.
+ * @param due delivery time on the host's clock, unless it is held
+ * @param shown whether it is published to subscribers
+ */
     private record Letter(Meter way, ByteBuffer frame, Passing passing, long due, boolean shown) {
         boolean isHeld() {
             return passing.fate() == Passing.Fate.HELD;
@@ -42,12 +39,11 @@ public final class Gate {
     }
 
     /**
-     * How it stands.
-     *
-     * @param labNanos what the lab's clock shows
-     * @param events how many messages have come that end a leap
-     * @param messages that are held or walk, the oldest first
-     */
+ * A snapshot of the queue.
+ * @param labNanos the time on the lab's clock
+ * @param events the number of messages so far that stop a fast-forward
+ * @param messages those held or delayed, oldest first
+ */
     public record State(Pace pace, long labNanos, long events, List<Passing> messages) {
 
         public List<Passing> held() {
@@ -71,10 +67,9 @@ public final class Gate {
     }
 
     /**
-     * Changes the pace of the lab.
-     *
-     * @param longestWalk of a message, by the lab's clock
-     */
+ * Changes the speed of the lab.
+ * @param longestWalk the maximum delay of a message, in lab time
+ */
     public synchronized void set(Pace pace, Duration longestWalk) {
         this.longestWalk = longestWalk;
         clock.set(pace, Duration.ZERO);
@@ -82,10 +77,9 @@ public final class Gate {
     }
 
     /**
-     * Lets time run at full speed for so long, or until a message comes that is worth a look.
-     *
-     * @param seen the {@link State#events} that the caller knows; after another one nothing is done
-     */
+ * Runs the clock at normal speed for this duration, or until a significant message arrives.
+ * @param seen the caller's last {@link State#events}; the call does nothing if that is stale
+ */
     public synchronized void leap(Duration length, long seen) {
         followClock();
         if (planned == Pace.FULL || events != seen) {
@@ -99,21 +93,27 @@ public final class Gate {
         }
     }
 
-    /** Lets a held message go; it walks where somebody watches. False when there is none such. */
+    /**
+ * Delivers a held message, with a delay if there are subscribers; false if there is none.
+ */
     public synchronized boolean go(long number) {
         var letter = step(number);
         letter.ifPresent(it -> send(it, lookout.isWatched() ? WALK : Duration.ZERO));
         return letter.isPresent();
     }
 
-    /** Loses a held message; false when there is none such. */
+    /**
+ * Drops a held message; returns false if there is none.
+ */
     public synchronized boolean lose(long number) {
         var letter = step(number);
         letter.ifPresent(this::drop);
         return letter.isPresent();
     }
 
-    /** A step shows that the clock is not forgotten. */
+    /**
+ * Finds a held message, and resets the inactivity timeout of the paused clock.
+ */
     private Optional<Letter> step(long number) {
         followClock();
         var letter = Optional.ofNullable(letters.get(number)).filter(Letter::isHeld);
@@ -125,7 +125,9 @@ public final class Gate {
         return clock.pace() != Pace.FULL;
     }
 
-    /** Takes a message that goes this way; over a link that is cut it is lost. */
+    /**
+ * Queues a message of this connection, or drops it if the link is cut.
+ */
     synchronized void admit(Meter way, Head head, ByteBuffer frame, boolean cut) {
         followClock();
         var passing = lookout.note(way.link(), head);
@@ -144,7 +146,9 @@ public final class Gate {
         plan(new Letter(way, frame, passing, 0, shown));
     }
 
-    /** Hands out the messages of this way whose time has come. */
+    /**
+ * Removes and returns the messages of this connection that are due.
+ */
     synchronized List<ByteBuffer> due(Meter way, boolean cut) {
         followClock();
         long now = lookout.time().nanos();
@@ -157,7 +161,9 @@ public final class Gate {
         return of(way).findAny().isPresent();
     }
 
-    /** The connection has ended. */
+    /**
+ * Drops the messages of a closed connection.
+ */
     synchronized void abandon(Meter way) {
         of(way).toList().forEach(this::drop);
     }
@@ -166,7 +172,9 @@ public final class Gate {
         return letters.values().stream().filter(it -> it.way().equals(way));
     }
 
-    /** The pace changes by itself, too, when a clock that stands is forgotten. */
+    /**
+ * Picks up speed changes; a paused clock also resumes by itself after a period of inactivity.
+ */
     private void followClock() {
         var pace = clock.pace();
         if (pace != planned) {
@@ -175,7 +183,9 @@ public final class Gate {
         }
     }
 
-    /** No change of pace makes a walk longer, or changes in a row could keep a message for ever. */
+    /**
+ * A speed change never extends a delay, or repeated changes could hold a message forever.
+ */
     private void planAgain(Letter letter) {
         if (planned == Pace.HAND
                 || letter.isHeld()

@@ -3,19 +3,20 @@ package turtlelab.labctl.relay;
 import java.nio.ByteBuffer;
 
 /**
- * What the first bytes of a turtled's message say.
- *
- * @param index the entry that it is about: the last one sent, accepted, committed or in the log
+ * The fields decoded from the first bytes of a turtled peer message.
+ * @param index the log index it refers to: the last entry sent, accepted, committed or in the log
  */
 record Head(String kind, long term, long index, int entries) {
 
-    /** So many bytes of a frame hold all that is read here. */
+    /**
+ * The number of leading bytes of a frame that contain all fields read here.
+ */
     static final int LENGTH = 62;
 
     private static final String HEARTBEAT = "heartbeat";
     private static final String HEARTBEAT_ANSWER = "heartbeat-answer";
 
-    // Behind length, checksum and kind of the frame: type, sender, receiver, term, the rest.
+    // Offsets. After the frame's length, checksum and kind come type, sender, receiver, term, body.
     private static final int TYPE = 9;
     private static final int TERM = 26;
     private static final int BODY = 34;
@@ -48,12 +49,16 @@ record Head(String kind, long term, long index, int entries) {
         };
     }
 
-    /** Whether it passes also when nothing happens. */
+    /**
+ * Whether an idle cluster also sends this kind of message.
+ */
     static boolean isRoutine(String kind) {
         return kind.equals(HEARTBEAT) || kind.equals(HEARTBEAT_ANSWER);
     }
 
-    /** These are few, and no load may crowd them out of the picture. */
+    /**
+ * Election messages are rare, and must be shown under any load.
+ */
     boolean isOfElection() {
         return kind.contains("vote") || kind.equals("take-over");
     }

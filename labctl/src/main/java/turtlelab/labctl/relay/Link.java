@@ -1,6 +1,8 @@
 package turtlelab.labctl.relay;
 
-/** One direction between two nodes, or between a node and all {@link #CLIENTS}. */
+/**
+ * A directed link between two nodes, or between a node and all {@link #CLIENTS}.
+ */
 public record Link(String from, String to) {
 
     /** No node has such a name. */

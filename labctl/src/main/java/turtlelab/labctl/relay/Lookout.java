@@ -15,7 +15,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import turtlelab.join.base.Clock;
 
-/** Shows what passes all relays to those who watch; without them nothing is counted. */
+/**
+ * A publisher of the traffic through all relays. Nothing is counted without subscribers.
+ */
 public final class Lookout {
 
     private static final int MOST_UNREAD = 4096;
@@ -29,7 +31,9 @@ public final class Lookout {
     private final AtomicLong numbers = new AtomicLong();
     private long readAt;
 
-    /** What went over a link and was not shown one by one. */
+    /**
+ * The totals of a link's traffic that was not published message by message.
+ */
     public record Flow(Link link, Map<String, Long> kinds, long bytes) {
 
         private Flow and(Flow other) {
@@ -39,18 +43,24 @@ public final class Lookout {
         }
     }
 
-    /** What a reader has not seen yet. */
+    /**
+ * The traffic that a subscriber has not seen yet.
+ */
     public record News(List<Passing> messages, List<Flow> flows) {
         private static final int RACE = 50;
 
-        /** More passes than an eye can follow: the cluster is busy, and needs the processor. */
+        /**
+ * Whether there is too much traffic to follow; the cluster is then busy and needs the CPU.
+ */
         public boolean races() {
             var counts = flows.stream().flatMap(it -> it.kinds().values().stream());
             return counts.mapToLong(Long::longValue).sum() >= RACE
                     && messages.stream().allMatch(it -> it.fate() == Passing.Fate.PASSED);
         }
 
-        /** Of a race, only the latest message of each link. */
+        /**
+ * Under heavy load, keeps only the latest message of each link.
+ */
         public News forTheEye() {
             if (!races()) {
                 return this;
@@ -62,17 +72,18 @@ public final class Lookout {
     }
 
     /**
-     * Nobody watches yet.
-     *
-     * @param wall gives milliseconds of the wall clock
-     */
+ * Creates an observer without subscribers.
+ * @param wall supplies wall-clock milliseconds
+ */
     public Lookout(Clock time, LongSupplier wall) {
         this.time = time;
         this.wall = wall;
         this.readAt = time.nanos();
     }
 
-    /** Watches from now on, until it is closed. */
+    /**
+ * Starts a subscription, which lasts until it is closed.
+ */
     public Reader watch() {
         var reader = new Reader();
         readers.add(reader);
@@ -101,7 +112,9 @@ public final class Lookout {
         meters.remove(meter);
     }
 
-    /** Gives a message its number. */
+    /**
+ * Creates the event for a message, with the next sequence number.
+ */
     Passing note(Link link, Head head) {
         long number = numbers.incrementAndGet();
         var held = Passing.Fate.HELD;
@@ -119,11 +132,13 @@ public final class Lookout {
 
     void show(Passing message) {
         for (var reader : readers) {
-            var _ = reader.messages.offer(message); // who does not read misses them
+            var _ = reader.messages.offer(message); // a slow subscriber misses messages
         }
     }
 
-    /** Twenty messages a second on each connection, and ten flows on each link. */
+    /**
+ * Allows twenty messages per second on each connection, and ten flows on each link.
+ */
     private synchronized void readMeters() {
         long earned = (time.nanos() - readAt) / NANOS_PER_MESSAGE;
         if (earned < LEAST_MESSAGES) {
@@ -139,7 +154,9 @@ public final class Lookout {
         readers.forEach(reader -> reader.flows.merge(flow.link(), flow, Flow::and));
     }
 
-    /** One who watches. */
+    /**
+ * A subscription to the traffic.
+ */
     public final class Reader implements AutoCloseable {
         private final BlockingQueue<Passing> messages = new ArrayBlockingQueue<>(MOST_UNREAD);
         private final Map<Link, Flow> flows = new HashMap<>();

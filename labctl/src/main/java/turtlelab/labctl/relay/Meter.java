@@ -9,8 +9,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 /**
- * Counts what passes in one direction of a connection while somebody watches, and picks the
- * messages that are shown one by one. The pump never waits for who reads it.
+ * A counter of the traffic in one direction of a connection, used while there are subscribers. It also samples the messages to publish individually. Reading it never blocks the pump.
  */
 final class Meter {
 
@@ -33,7 +32,9 @@ final class Meter {
         bytes.addAndGet(size);
     }
 
-    /** Whether this message is to be shown; else it is counted. */
+    /**
+ * Returns whether to publish this message; otherwise only counts it.
+ */
     boolean picks(Head head, int size) {
         if (head.isOfElection()) {
             return true;
@@ -47,7 +48,9 @@ final class Meter {
         return false;
     }
 
-    /** What was counted since the last time; so many more messages may be shown. */
+    /**
+ * Returns and resets the counts, and allows this many more messages to be published.
+ */
     Optional<Lookout.Flow> read(int more) {
         allowance.updateAndGet(left -> Math.min(BURST, left + more));
         long passed = bytes.getAndSet(0);

@@ -3,11 +3,15 @@ package turtlelab.labctl.relay;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** Where bytes go on to their receiver, for one thread at a time. */
+/**
+ * A sink that forwards bytes to their receiver. Use it from one thread at a time.
+ */
 interface Outlet {
 
     void pass(ByteBuffer bytes) throws IOException, InterruptedException;
 
-    /** What becomes of them now. */
+    /**
+ * The faults that currently apply to the bytes.
+ */
     Weather weather();
 }

@@ -9,12 +9,16 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One caller's connection through the relay. */
+/**
+ * One client's connection through the relay.
+ */
 final class Passage {
 
     private static final int CONNECT_MILLIS = 2_000;
 
-    /** A caller who has heard the node's end has nothing more to say that matters. */
+    /**
+ * A short wait: what a client sends after the node has closed its side no longer matters.
+ */
     private static final Duration LAST_WORDS = Duration.ofSeconds(1);
 
     private final SocketChannel caller;
@@ -28,7 +32,9 @@ final class Passage {
         this.node = SocketChannel.open(StandardProtocolFamily.INET);
     }
 
-    /** From the caller to the node. */
+    /**
+ * The link from the client to the node.
+ */
     synchronized Link link() {
         if (link == null) {
             link = finder.get();
@@ -36,7 +42,9 @@ final class Passage {
         return link;
     }
 
-    /** Returns when the connection is over: false when nobody listens behind the relay. */
+    /**
+ * Relays until the connection closes; returns false if the upstream refused it.
+ */
     boolean serve(InetSocketAddress behind, Sky sky, Gate gate) {
         try (caller;
                 node) {
@@ -46,16 +54,18 @@ final class Passage {
             var pump = new Pump(caller, node, this::link, sky);
             var tap = new Tap(pump, this::link, gate);
             var there =
-                    Thread.ofPlatform().daemon().name("relay-there").start(() -> pump(pump, tap));
+                    Thread.ofPlatform().daemon().name("relay-upstream").start(() -> pump(pump, tap));
             pumpBack(sky, gate.lookout(), tap);
             there.join(LAST_WORDS);
             return true;
-        } catch (IOException | InterruptedException e) { // both ends hear of it
+        } catch (IOException | InterruptedException e) { // both sides see the connection close
             return !(e instanceof ConnectException);
         }
     }
 
-    /** A turtled sends no messages this way, but an etcd does. */
+    /**
+ * Pumps from node to client. In this direction etcd sends messages, but turtled does not.
+ */
     private void pumpBack(Sky sky, Lookout lookout, Tap there)
             throws IOException, InterruptedException {
         Supplier<Link> back = () -> link().back();
@@ -82,12 +92,14 @@ final class Passage {
         }
     }
 
-    /** Ends it at once; what is under way is lost. */
+    /**
+ * Resets the connection; bytes in flight are lost.
+ */
     void reset() {
         try (caller;
                 node) {
             caller.socket().setSoLinger(true, 0);
-        } catch (IOException _) { // it had ended
+        } catch (IOException _) { // already closed
             return;
         }
     }

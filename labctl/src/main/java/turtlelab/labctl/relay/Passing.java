@@ -1,10 +1,9 @@
 package turtlelab.labctl.relay;
 
 /**
- * A message at the relay; told again under its number when its fate changes.
- *
- * @param sent in milliseconds of the wall clock
- * @param arrives likewise; 0 unless it has passed
+ * An event for a message at the relay; published again with the same number when its status changes.
+ * @param sent in wall-clock milliseconds
+ * @param arrives likewise; 0 unless it was forwarded
  */
 public record Passing(
         long number,
@@ -17,14 +16,18 @@ public record Passing(
         long sent,
         long arrives) {
 
-    /** What has become of it. */
+    /**
+ * What the relay did with the message.
+ */
     public enum Fate {
         PASSED,
         HELD,
         LOST
     }
 
-    /** Whether such messages pass also when nothing happens. */
+    /**
+ * Whether an idle cluster also sends such messages.
+ */
     public boolean routine() {
         return Head.isRoutine(kind);
     }

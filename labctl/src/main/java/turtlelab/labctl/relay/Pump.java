@@ -12,9 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One direction of a connection. In fair weather its thread writes what it has read. Else bytes
- * wait in a queue, which a second thread empties when their time has come; a full queue stops the
- * sender, as a full window would.
+ * The copy loop for one direction of a connection. Without faults its thread writes what it reads. Otherwise bytes wait in a queue, which a second thread drains when they are due; a full queue blocks the sender, like a full TCP window.
  */
 final class Pump implements Outlet {
 
@@ -23,7 +21,9 @@ final class Pump implements Outlet {
     private static final int OVERHEAD = 64;
     private static final long GLANCE_NANOS = 5_000_000;
 
-    /** A narrow link delivers so many pieces a second. */
+    /**
+ * A bandwidth-limited link delivers this many chunks per second.
+ */
     private static final int PIECES = 20;
 
     private final SocketChannel from;
@@ -36,16 +36,22 @@ final class Pump implements Outlet {
 
     private record Packet(ByteBuffer bytes, long arrival) {}
 
-    /** What sees to the bytes that were read, and has them passed. */
+    /**
+ * A handler that receives the bytes read and forwards them.
+ */
     interface Course extends AutoCloseable {
         void carry(ByteBuffer bytes) throws IOException, InterruptedException;
 
-        /** From here on it passes nothing. */
+        /**
+ * Stops forwarding.
+ */
         @Override
         default void close() {}
     }
 
-    /** Who speaks is asked only when it matters, since that is work. */
+    /**
+ * The link is resolved lazily, because identifying the sender is expensive.
+ */
     Pump(SocketChannel from, SocketChannel to, Supplier<Link> link, Sky sky) {
         this.from = from;
         this.to = to;
@@ -54,10 +60,9 @@ final class Pump implements Outlet {
     }
 
     /**
-     * Passes on all that is sent, and its end.
-     *
-     * @throws IOException when the connection is lost
-     */
+ * Forwards all bytes, then the end of the stream.
+ * @throws IOException when the connection is lost
+ */
     void run(Course course) throws IOException, InterruptedException {
         var bytes = ByteBuffer.allocate(BUFFER);
         try {
@@ -67,7 +72,7 @@ final class Pump implements Outlet {
                 }
             }
             if (weather().cut()) {
-                throw new IOException("the sender has given up");
+                throw new IOException("the sender closed the connection while the link was cut");
             }
             awaitRoom(WINDOW);
             to.shutdownOutput();
@@ -85,7 +90,7 @@ final class Pump implements Outlet {
             return;
         }
         if (courier == null) {
-            courier = Thread.ofVirtual().name("relay-courier").start(this::deliverAll);
+            courier = Thread.ofVirtual().name("relay-delayed-write").start(this::deliverAll);
         }
         while (bytes.hasRemaining()) {
             var piece = new byte[Math.min(bytes.remaining(), BUFFER)];
@@ -107,7 +112,7 @@ final class Pump implements Outlet {
     private void awaitRoom(int bytes) throws IOException, InterruptedException {
         while (!window.tryAcquire(bytes, 100, TimeUnit.MILLISECONDS)) {
             if (!to.isOpen() || (courier != null && !courier.isAlive())) {
-                throw new IOException("the receiver is gone");
+                throw new IOException("the receiver closed the connection");
             }
         }
     }
@@ -120,7 +125,7 @@ final class Pump implements Outlet {
                 window.release(packet.bytes().capacity() + OVERHEAD);
             }
         } catch (IOException
-                | InterruptedException _) { // the connection's end, which its readers see
+                | InterruptedException _) { // the connection closed, which its readers detect
             return;
         }
     }
@@ -141,7 +146,9 @@ final class Pump implements Outlet {
         }
     }
 
-    /** Longer while the link is cut, shorter when it is healed. */
+    /**
+ * Waits until this time; longer while the link is cut, shorter if it is healed.
+ */
     private void await(long then) throws InterruptedException {
         while (!isFair()) {
             long left = sky.over(link.get()).cut() ? GLANCE_NANOS : then - sky.time().nanos();

@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
-/** Listens at a node's port in its place, and passes every connection on to where it really is. */
+/**
+ * A TCP proxy that listens on a node's port and forwards every connection to its real address.
+ */
 public final class Relay implements AutoCloseable {
 
     private static final int MOST_CONNECTIONS = 512;
@@ -23,11 +25,10 @@ public final class Relay implements AutoCloseable {
     private final Set<Passage> passages = ConcurrentHashMap.newKeySet();
 
     /**
-     * Serves from now on.
-     *
-     * @param door is bound
-     * @param links tells by a caller's address which link his connection is of
-     */
+ * Starts accepting connections.
+ * @param door a bound socket
+ * @param links maps a client's address to the link of its connection
+ */
     public Relay(
             ServerSocketChannel door,
             InetSocketAddress behind,
@@ -39,10 +40,12 @@ public final class Relay implements AutoCloseable {
         this.links = links;
         this.sky = sky;
         this.gate = gate;
-        Thread.ofPlatform().daemon().name("relay-door").start(this::acceptAll);
+        Thread.ofPlatform().daemon().name("relay-accept").start(this::acceptAll);
     }
 
-    /** False when it has failed, or its node is gone. */
+    /**
+ * Returns false if the relay has failed or its node is down.
+ */
     public boolean isOpen() {
         return door.isOpen();
     }
@@ -52,7 +55,7 @@ public final class Relay implements AutoCloseable {
             while (true) {
                 admit(door.accept());
             }
-        } catch (IOException _) { // as isOpen tells
+        } catch (IOException _) { // isOpen reports it
             return;
         }
     }
@@ -65,10 +68,12 @@ public final class Relay implements AutoCloseable {
         var address = (InetSocketAddress) caller.getRemoteAddress();
         var passage = new Passage(caller, () -> links.apply(address));
         passages.add(passage);
-        Thread.ofPlatform().daemon().name("relay-back").start(() -> serve(passage));
+        Thread.ofPlatform().daemon().name("relay-downstream").start(() -> serve(passage));
     }
 
-    /** Nodes know by a refusal that a peer is dead, so the door goes as soon as the node has. */
+    /**
+ * Nodes detect a dead peer by a refused connection, so the listener closes once the node is down.
+ */
     private void serve(Passage passage) {
         try {
             if (!passage.serve(behind, sky, gate)) {
@@ -81,7 +86,9 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    /** Ends the connections that carry one of these links. */
+    /**
+ * Resets the connections that carry one of these links.
+ */
     public void reset(Collection<Link> which) {
         if (!which.isEmpty()) {
             passages.stream()
@@ -90,7 +97,9 @@ public final class Relay implements AutoCloseable {
         }
     }
 
-    /** Takes no more callers; connections end with the node behind them. */
+    /**
+ * Stops accepting; established connections stay open until the node closes them.
+ */
     @Override
     public void close() throws IOException {
         door.close();

@@ -5,7 +5,9 @@ import java.util.Map;
 import java.util.random.RandomGenerator;
 import turtlelab.join.base.Clock;
 
-/** The weather of all links now, which their connections share. For any number of threads. */
+/**
+ * The current faults of all links, shared by their connections. Thread-safe.
+ */
 public final class Sky {
 
     private final Clock time;
@@ -18,7 +20,9 @@ public final class Sky {
         this.chance = chance;
     }
 
-    /** Links that are not named have fair weather. */
+    /**
+ * Replaces the table; links that are not listed have no faults.
+ */
     public void set(Map<Link, Weather> next) {
         weather = Map.copyOf(next);
     }
@@ -35,15 +39,16 @@ public final class Sky {
         return weather.getOrDefault(link, Weather.FAIR);
     }
 
-    /** When what is sent now arrives. */
+    /**
+ * The arrival time of bytes sent now.
+ */
     synchronized long arrival(Link link) {
         return time.nanos() + over(link).nanos(chance);
     }
 
     /**
-     * Takes the link for so many bytes, behind all who have taken it; returns when they are
-     * through.
-     */
+ * Reserves bandwidth for these bytes after all earlier reservations; returns the finish time.
+ */
     synchronized long take(Link link, int bytes) {
         long now = time.nanos();
         long through =

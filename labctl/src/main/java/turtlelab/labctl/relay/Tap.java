@@ -7,9 +7,7 @@ import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
- * The way from a caller to a node. At full speed bytes go on first and are looked at afterwards. In
- * a slowed lab each frame is gathered whole: messages wait at the {@link Gate}, from where a porter
- * fetches them, and greetings and pings go on at once, or the link would be taken for dead.
+ * The handler for bytes from a client to a node. At normal speed bytes are forwarded first and inspected afterwards. In a slowed lab each frame is buffered: messages wait in the {@link Gate} until a writer thread forwards them, while handshakes and pings pass at once to keep the link alive.
  */
 final class Tap implements Pump.Course {
 
@@ -25,7 +23,9 @@ final class Tap implements Pump.Course {
     private boolean hasPorter;
     private volatile boolean foreign;
 
-    /** While this holds the porter may write, so no part of a frame is written by itself. */
+    /**
+ * While true the writer thread may write, so no partial frame may be written.
+ */
     private volatile boolean waiting;
 
     Tap(Outlet outlet, Supplier<Link> link, Gate gate) {
@@ -35,7 +35,9 @@ final class Tap implements Pump.Course {
         this.meter = lookout.meter(link);
     }
 
-    /** Whether the caller speaks anything but turtled's frames. */
+    /**
+ * Whether the client uses a protocol other than turtled's frames.
+ */
     boolean isForeign() {
         return foreign;
     }
@@ -88,7 +90,7 @@ final class Tap implements Pump.Course {
         int from = bytes.position();
         boolean isMessage = frames.advance(bytes);
         if (frames.isForeign()) {
-            throw new IOException("a frame of an impossible length");
+            throw new IOException("invalid frame length");
         }
         var piece = new byte[bytes.position() - from];
         bytes.get(from, piece);
@@ -103,14 +105,14 @@ final class Tap implements Pump.Course {
     private synchronized void hand(ByteBuffer frame, boolean isMessage)
             throws IOException, InterruptedException {
         if (isMessage) {
-            var _ = meter.link(); // its first look-up is too slow for the gate's lock
+            var _ = meter.link(); // the first lookup is too slow to run under the queue's lock
             gate.admit(meter, frames.head(), frame, outlet.weather().cut());
         } else {
             outlet.pass(frame);
         }
         if (deliver() && !hasPorter) {
             hasPorter = true;
-            Thread.ofVirtual().name("relay-porter").start(this::fetchAll);
+            Thread.ofVirtual().name("relay-held-write").start(this::fetchAll);
         }
     }
 
@@ -119,7 +121,7 @@ final class Tap implements Pump.Course {
             do {
                 lookout.time().pause(GLANCE);
             } while (fetch());
-        } catch (IOException | InterruptedException _) { // the connection's end, as its pumps see
+        } catch (IOException | InterruptedException _) { // the connection closed, which its pumps detect
             gate.abandon(meter);
         }
     }
@@ -129,7 +131,9 @@ final class Tap implements Pump.Course {
         return hasPorter;
     }
 
-    /** Whether more are waiting. */
+    /**
+ * Forwards the due messages; returns whether more are queued.
+ */
     private boolean deliver() throws IOException, InterruptedException {
         for (var frame : gate.due(meter, outlet.weather().cut())) {
             outlet.pass(frame);

@@ -4,11 +4,10 @@ import java.time.Duration;
 import java.util.random.RandomGenerator;
 
 /**
- * What happens to bytes on a link.
- *
- * @param cut nothing arrives
- * @param jitter by which the delay is longer or shorter
- * @param loss share of packets, from 0 to 1
+ * The network faults of one link.
+ * @param cut nothing is delivered
+ * @param jitter the maximum deviation from the delay
+ * @param loss the fraction of packets lost, from 0 to 1
  */
 public record Weather(
         boolean cut, Duration delay, Duration jitter, double loss, double bytesPerSecond) {
@@ -17,7 +16,9 @@ public record Weather(
     public static final Weather CUT =
             new Weather(true, Duration.ZERO, Duration.ZERO, 0, Double.POSITIVE_INFINITY);
 
-    /** After so long Linux sends a lost packet again, and then after twice as long. */
+    /**
+ * Linux's initial retransmission timeout, which doubles with each retry.
+ */
     private static final long RESEND_NANOS = 200_000_000;
 
     private static final int MOST_RESENDS = 4;
@@ -35,7 +36,9 @@ public record Weather(
         return new Weather(false, Duration.ZERO, Duration.ZERO, 0, bytesPerSecond);
     }
 
-    /** One behind the other. */
+    /**
+ * Combines both sets of faults, as if applied in series.
+ */
     public Weather and(Weather other) {
         return new Weather(
                 cut || other.cut,
@@ -45,12 +48,16 @@ public record Weather(
                 Math.min(bytesPerSecond, other.bytesPerSecond));
     }
 
-    /** What is left to do where a firewall drops the packets. */
+    /**
+ * The faults left for the relay to apply when a firewall drops the packets.
+ */
     public Weather withoutDrops() {
         return new Weather(false, delay, jitter, 0, bytesPerSecond);
     }
 
-    /** How long a packet is under way. TCP loses nothing: what was lost comes late. */
+    /**
+ * The latency of one packet. TCP retransmits, so loss appears as extra delay.
+ */
     long nanos(RandomGenerator chance) {
         long nanos = delay.toNanos() + chance.nextLong(-jitter.toNanos(), jitter.toNanos() + 1);
         for (int lost = 0; lost < MOST_RESENDS && chance.nextDouble() < loss; lost++) {

@@ -1,4 +1,6 @@
-/** Passes TCP connections on, each direction in its own weather, and shows or holds messages. */
+/**
+ * A TCP proxy that applies faults to each direction, and observes or holds Raft messages.
+ */
 @NullMarked
 package turtlelab.labctl.relay;
 

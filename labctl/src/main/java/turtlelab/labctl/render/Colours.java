@@ -4,14 +4,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
-/** Colours for words that mean something; laid on after all widths have been counted. */
+/**
+ * A highlighter for keywords; apply it after all column widths have been computed.
+ */
 public final class Colours {
 
     private static final Pattern WORD = Pattern.compile("\\b[a-z]+\\b");
 
     private Colours() {}
 
-    /** The few that every terminal has. */
+    /**
+ * The colours that every terminal supports.
+ */
     public enum Colour {
         RED("31"),
         GREEN("32"),

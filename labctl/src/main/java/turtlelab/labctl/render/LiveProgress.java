@@ -4,7 +4,9 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** One line per node, rewritten in place: for terminals. */
+/**
+ * A progress display for terminals: one line per node, rewritten in place.
+ */
 public final class LiveProgress implements Progress {
 
     private static final String UP_AND_CLEAR_LINE = "\033[1A\033[2K";
@@ -47,7 +49,9 @@ public final class LiveProgress implements Progress {
         out.flush();
     }
 
-    /** Never longer than the terminal is wide, or the cursor would not find back. */
+    /**
+ * Truncated to the terminal's width, since a wrapped line would break the redraw.
+ */
     private String line(String node, String stage) {
         var text = "%-10s %s".formatted(node, stage);
         return text.substring(0, Math.min(text.length(), width - 1)) + System.lineSeparator();

@@ -6,22 +6,19 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How labctl is called here: {@code labctl} where the PATH leads to it, else by the path that was
- * typed. Texts say {@code labctl}; on its way out each hint gets the name that can be typed.
- *
- * @param called the name, in quotes where a shell needs them
- * @param hint finds labctl before one of its verbs, except where a line begins: that is who speaks
+ * The name by which labctl was invoked: {@code labctl} if it is on the PATH, else the typed path. Messages use {@code labctl}; on output, suggested commands get the name that works here.
+ * @param called the name, quoted if a shell needs it
+ * @param hint matches labctl before a subcommand, except at the start of a line, where it is the message prefix
  */
 public record OwnName(String called, Pattern hint) {
 
     private static final String PLAIN = "labctl";
 
     /**
-     * A name that hints shall use.
-     *
-     * @param typed as the launcher was called
-     * @param verbs the words that make a hint of the word labctl
-     */
+ * Creates the name to use in suggested commands.
+ * @param typed how the launcher was invoked
+ * @param verbs the subcommands that mark a preceding labctl as a suggested command
+ */
     public static OwnName of(String typed, Collection<String> verbs) {
         if (typed.equals(PLAIN)) {
             return new OwnName(PLAIN, Pattern.compile(PLAIN));
@@ -32,7 +29,9 @@ public record OwnName(String called, Pattern hint) {
         return new OwnName(typeable(typed), Pattern.compile(hint));
     }
 
-    /** What no shell would take as typed, nor JSON as printed, is left as the plain name. */
+    /**
+ * Quotes the path; falls back to the plain name if a shell or JSON would need escapes.
+ */
     private static String typeable(String typed) {
         if (typed.matches("[\\w./~+@:,-]+")) {
             return typed;
@@ -45,12 +44,16 @@ public record OwnName(String called, Pattern hint) {
         return hint.matcher(text).replaceAll(Matcher.quoteReplacement(called));
     }
 
-    /** So many columns longer a line gets that has a hint. */
+    /**
+ * The number of columns that this name adds to a line with a hint.
+ */
     public int surplus() {
         return called.length() - PLAIN.length();
     }
 
-    /** The same stream, with this name in the hints that are printed on it. Bytes stay bytes. */
+    /**
+ * Wraps the stream so that printed hints use this name. Raw bytes are not changed.
+ */
     public PrintStream on(PrintStream stream) {
         return called.equals(PLAIN) ? stream : new Renaming(stream);
     }

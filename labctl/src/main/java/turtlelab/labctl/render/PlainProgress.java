@@ -4,7 +4,9 @@ import java.io.PrintStream;
 import java.util.HashMap;
 import java.util.Map;
 
-/** A line for each change of stage: for logs and pipes. */
+/**
+ * A progress display for logs and pipes: one line for each change of stage.
+ */
 public final class PlainProgress implements Progress {
 
     private final PrintStream out;

@@ -1,19 +1,27 @@
 package turtlelab.labctl.render;
 
-/** Tells the user how far each node has got. Safe for use by many threads. */
+/**
+ * A display of each node's progress. Thread-safe.
+ */
 public interface Progress extends AutoCloseable {
 
-    /** The node has got to this stage, a word or two. */
+    /**
+ * Reports that the node has reached this stage, a word or two.
+ */
     void stage(String node, String stage);
 
-    /** Something worth a line of its own. */
+    /**
+ * Prints a message on its own line.
+ */
     void note(String text);
 
     /** No more stages will come. */
     @Override
     void close();
 
-    /** Tells nobody. */
+    /**
+ * A reporter that prints nothing.
+ */
     static Progress silent() {
         return new Progress() {
             @Override

@@ -2,7 +2,9 @@ package turtlelab.labctl.render;
 
 import java.util.Locale;
 
-/** Amounts of memory and disk as people read them. */
+/**
+ * A formatter for human-readable memory and disk sizes.
+ */
 public final class Sizes {
 
     private static final long KIB = 1024;

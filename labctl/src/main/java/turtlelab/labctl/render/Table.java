@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Rows under headings, as narrow as their content; too wide cells are cut with an ellipsis. */
+/**
+ * A text table whose columns fit their content; overlong cells are truncated with an ellipsis.
+ */
 public final class Table {
 
     private static final String GAP = "  ";

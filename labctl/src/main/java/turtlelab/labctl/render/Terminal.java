@@ -13,11 +13,10 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.join.base.Streams;
 
 /**
- * What the user looks at.
- *
+ * The capabilities of the user's terminal.
  * @param live stderr is a terminal, where lines can be rewritten
- * @param colours stdout is a terminal and the user does not mind colours (see no-color.org)
- * @param width of the terminal in columns; a pipe is as wide as one likes
+ * @param colours stdout is a terminal and colours are not disabled (see no-color.org)
+ * @param width of the terminal in columns; effectively unlimited for a pipe
  */
 public record Terminal(boolean live, boolean colours, int width) {
 
@@ -25,7 +24,9 @@ public record Terminal(boolean live, boolean colours, int width) {
     private static final int USUAL_WIDTH = 80;
     private static final int LEAST_WIDTH = 40;
 
-    /** None: everything goes to files and pipes. */
+    /**
+ * No terminal: all output goes to files and pipes.
+ */
     public static Terminal none() {
         return new Terminal(false, false, ANY_WIDTH);
     }
@@ -46,7 +47,9 @@ public record Terminal(boolean live, boolean colours, int width) {
         return streams.areOfProcess() && isTerminal(1);
     }
 
-    /** How to tell progress here. */
+    /**
+ * The progress display that suits this terminal.
+ */
     public Progress progress(Streams streams) {
         return live ? new LiveProgress(streams.err(), width) : new PlainProgress(streams.err());
     }
@@ -68,7 +71,9 @@ public record Terminal(boolean live, boolean colours, int width) {
                 : USUAL_WIDTH;
     }
 
-    /** The terminal's width by its own word. */
+    /**
+ * The terminal's width according to stty.
+ */
     private static String size() {
         var shell = new LocalShell(Duration.ofSeconds(2));
         try {

@@ -4,7 +4,9 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.io.Writer;
 
-/** Hands texts on to a stream as texts, where a writer would make bytes of them. */
+/**
+ * A writer that passes text to a stream as strings instead of encoding it to bytes.
+ */
 public final class TextWriter extends Writer {
 
     private final PrintStream stream;

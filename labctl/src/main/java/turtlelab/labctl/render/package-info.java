@@ -1,4 +1,6 @@
-/** How things look on a terminal: tables, live lines, colours. */
+/**
+ * Terminal output: tables, progress lines, colours.
+ */
 @NullMarked
 package turtlelab.labctl.render;
 

@@ -15,7 +15,7 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * Tells of each fault that comes into a lab's book or leaves it, by whoever, until it is closed.
+ * A poller that reports each fault that any process injects or heals in a lab, until closed.
  */
 public final class Crier implements AutoCloseable {
 
@@ -26,9 +26,11 @@ public final class Crier implements AutoCloseable {
     private final Map<Integer, Fault> known = new TreeMap<>();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("crier").factory());
+                    Thread.ofPlatform().daemon().name("fault-listener").factory());
 
-    /** A fault was struck, or is healed, so long after the beginning. */
+    /**
+ * An event: a fault was injected or healed, this long after the start.
+ */
     public record News(Duration at, Fault fault, boolean healed) {
         @Override
         public String toString() {

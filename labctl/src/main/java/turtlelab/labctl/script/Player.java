@@ -9,8 +9,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Plays a script. Its clock stands while a fault is struck or healed, so that a slow start does not
- * push faults into each other that were meant to follow each other.
+ * A runner for fault scripts. Its clock pauses while a fault is injected or healed, so that a slow node start does not make consecutive faults overlap.
  */
 public final class Player {
 
@@ -24,7 +23,9 @@ public final class Player {
     private final Book book;
     private final Runnable meanwhile;
 
-    /** One that does something else many times a second; what that throws ends the script. */
+    /**
+ * Creates a runner that calls the hook many times a second; an exception from it aborts the run.
+ */
     public Player(LiveLab lab, Runnable meanwhile) {
         this.lab = lab;
         this.faults = new Faults(lab, Progress.silent());
@@ -32,7 +33,9 @@ public final class Player {
         this.meanwhile = meanwhile;
     }
 
-    /** Plays to the script's end, or the deadline. However it ends, its faults are healed. */
+    /**
+ * Runs until the script's end or the deadline, and always heals the script's faults.
+ */
     public void play(Script script, boolean force, Deadline end) throws InterruptedException {
         try {
             var now = Duration.ZERO;

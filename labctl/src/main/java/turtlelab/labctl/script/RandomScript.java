@@ -10,16 +10,16 @@ import java.util.stream.Stream;
 import turtlelab.labctl.fault.kind.Wish;
 
 /**
- * Faults by chance: the same for the same seed on the same kind of lab. They leave a majority, and
- * do nothing against which a cluster makes no promise, such as a clock that runs fast.
- *
- * @param possible whether the lab can have a fault
+ * A generator of random fault scripts, deterministic for a seed and kind of lab. The faults preserve quorum and stay within the cluster's guarantees: no fast clock, for example.
+ * @param possible whether the lab supports a fault
  */
 public record RandomScript(long seed, Duration length, Predicate<Wish> possible) {
 
     public static final String NAME = "random";
 
-    /** Every second fault is one of these, which are sure to bite. */
+    /**
+ * Every second fault is one of these, which always have an effect.
+ */
     private static final List<String> HARD =
             List.of(
                     "kill leader",
@@ -46,7 +46,9 @@ public record RandomScript(long seed, Duration length, Predicate<Wish> possible)
                     "disk-slow leader 300ms",
                     "clock-drift leader -30%");
 
-    /** One of these is laid over a third of the others. */
+    /**
+ * One of these is added to a third of the other faults.
+ */
     private static final List<String> MILD =
             List.of(
                     "delay all 10ms, jitter 10ms",
@@ -60,10 +62,10 @@ public record RandomScript(long seed, Duration length, Predicate<Wish> possible)
 
     public String text() {
         var chance = new SplittableRandom(seed);
-        var text = new StringBuilder("about: Faults by chance, of seed %d.%n".formatted(seed));
+        var text = new StringBuilder("about: Random faults, seed %d.%n".formatted(seed));
         for (long at = 3, round = 0; round == 0 || at + 4 <= length.toSeconds(); round++) {
             var fault = pick(round % 2 == 0 ? HARD : OTHERS, chance).orElse("kill leader");
-            // An etcd 3.4 that sleeps for longer than a lease may end it early.
+            // etcd 3.4 may expire a lease early if paused for longer than its TTL.
             int seconds = fault.startsWith("pause") ? 3 : chance.nextInt(3, 6);
             var mild = pick(MILD, chance).filter(_ -> chance.nextInt(3) == 0);
             for (var each : Stream.concat(mild.stream(), Stream.of(fault)).toList()) {

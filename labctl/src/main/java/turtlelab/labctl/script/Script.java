@@ -12,10 +12,9 @@ import turtlelab.labctl.fault.Means;
 import turtlelab.labctl.fault.kind.Wish;
 
 /**
- * Faults in time.
- *
- * @param about what it shows
- * @param workloads that a check needs to see that; empty for the usual ones
+ * A schedule of faults.
+ * @param about what it demonstrates
+ * @param workloads those that a check needs to observe it; empty for the defaults
  */
 public record Script(String name, String about, Set<Workload> workloads, List<Step> steps) {
 
@@ -28,11 +27,10 @@ public record Script(String name, String about, Set<Workload> workloads, List<St
     }
 
     /**
-     * One line.
-     *
-     * @param place where it stands, for messages
-     * @param wish empty heals all that the script has struck
-     */
+ * One line of a script.
+ * @param place its source location, for messages
+ * @param wish the fault to inject; empty heals all of the script's faults
+ */
     public record Step(String place, Duration at, Optional<Wish> wish) {
 
         Duration end() {
@@ -40,7 +38,9 @@ public record Script(String name, String about, Set<Workload> workloads, List<St
         }
     }
 
-    /** Until its last fault has ended; one that nothing ends is given some time to be felt. */
+    /**
+ * The time until the last fault is over; an open-ended fault gets some time to take effect.
+ */
     public Duration length() {
         var open =
                 steps.reversed().stream()
@@ -52,7 +52,9 @@ public record Script(String name, String about, Set<Workload> workloads, List<St
                 .orElse(Duration.ZERO);
     }
 
-    /** Throws a {@link LabFailure} with the place of the first step that this lab cannot play. */
+    /**
+ * Throws a {@link LabFailure} with the location of the first step that this lab cannot run.
+ */
     public void checkFor(Means means) {
         for (var step : steps) {
             try {

@@ -14,8 +14,7 @@ import turtlelab.labctl.fault.kind.Misspoken;
 import turtlelab.labctl.fault.kind.Wish;
 
 /**
- * Reads a script. It is YAML of one line for each key, read by lines: two faults may have the same
- * time, where a reader of YAML would keep the last.
+ * A parser for fault scripts. The format is YAML with one key per line, but it is parsed by line: two faults may have the same time, and a YAML parser would keep only the last.
  */
 final class ScriptText {
 
@@ -28,7 +27,9 @@ final class ScriptText {
 
     private ScriptText() {}
 
-    /** Throws a {@link LabFailure} with name and line of the first mistake. */
+    /**
+ * Parses a script; throws a {@link LabFailure} with the name and line of the first error.
+ */
     static Script read(String name, String text) {
         var script = new ScriptText();
         var lines = text.replaceAll("\\h", " ").lines().toList();

@@ -13,7 +13,9 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.SavedText;
 import turtlelab.labctl.fault.kind.Misspoken;
 
-/** Finds a script's text: among those that come with labctl, else in a file. */
+/**
+ * A loader that finds a script among the built-in ones, or else in a file.
+ */
 public record Shelf(Path folder) {
 
     private static final List<String> SHIPPED =

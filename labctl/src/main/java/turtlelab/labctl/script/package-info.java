@@ -1,4 +1,6 @@
-/** Faults one after the other: scripts, the shipped ones among them, and their playing. */
+/**
+ * Fault schedules: parsing, generating and running scripts, including the built-in ones.
+ */
 @NullMarked
 package turtlelab.labctl.script;
 

@@ -3,7 +3,9 @@ package turtlelab.labctl.setting;
 import java.util.Map;
 import java.util.Optional;
 
-/** Values that make sense alone but not together: etcd refuses to start with them. */
+/**
+ * A check for values that are valid alone but not together: etcd refuses to start with them.
+ */
 final class Contradiction {
 
     private static final long HEARTBEATS = 5;
@@ -11,7 +13,9 @@ final class Contradiction {
 
     private Contradiction() {}
 
-    /** What is wrong with these variables of a node, and what to do; nothing when all is well. */
+    /**
+ * Returns the conflict in a node's variables and its fix, or empty if there is none.
+ */
     static Optional<String> in(Map<String, String> variables) {
         return timers(variables).or(() -> compaction(variables)).or(() -> leases(variables));
     }

@@ -4,23 +4,23 @@ import java.util.Locale;
 
 /**
  * One of etcd's flags.
- *
- * @param group under which title the help tells it
- * @param kind of its value, as the table of flags has it
- * @param hasEffect whether turtled does anything by it
+ * @param group its section in the help
+ * @param kind the type of its value in the flag table
+ * @param hasEffect whether turtled implements it
  */
 record Flag(String name, String group, String kind, Form form, boolean hasEffect) {
 
-    /** The name in the environment and in a node's file of settings. */
+    /**
+ * The name in the environment and in a node's settings file.
+ */
     String variable() {
         return "ETCD_" + name.toUpperCase(Locale.ROOT).replace('-', '_');
     }
 
     /**
-     * What etcd takes for this text.
-     *
-     * @throws IllegalArgumentException when it makes no sense
-     */
+ * Converts this text to the form that etcd accepts.
+ * @throws IllegalArgumentException when it is invalid
+ */
     String value(String text) {
         return form.reading()
                 .apply(text)
@@ -28,7 +28,7 @@ record Flag(String name, String group, String kind, Form form, boolean hasEffect
     }
 
     private String complaint(String text) {
-        var what = text.isEmpty() ? "no value" : "'%s' makes no sense".formatted(text);
+        var what = text.isEmpty() ? "no value" : "'%s' is invalid".formatted(text);
         return "%s: use %s".formatted(what, form.use());
     }
 }

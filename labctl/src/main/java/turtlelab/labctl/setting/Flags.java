@@ -15,8 +15,7 @@ import java.util.Optional;
 import turtlelab.join.base.Spelling;
 
 /**
- * All flags of etcd 3.4, from the table that turtled has of them: a line {@code
- * name|kind|default|support|help} each, under the titles of their groups.
+ * The catalog of etcd 3.4's flags, read from turtled's flag table: one {@code name|kind|default|support|help} line each, under group titles.
  */
 final class Flags {
 
@@ -36,17 +35,16 @@ final class Flags {
     }
 
     /**
-     * The flag that a lab may set by this name.
-     *
-     * @throws IllegalArgumentException when there is none, or when it is the lab's own affair
-     */
+ * The user-settable flag of this name.
+ * @throws IllegalArgumentException when it is unknown, or reserved by the lab
+ */
     static Flag settable(String word) {
         var flag = find(word).orElseThrow(() -> new IllegalArgumentException(unknown(word)));
         OwnAffair.of(flag)
                 .ifPresent(
                         affair -> {
                             throw new IllegalArgumentException(
-                                    "%s is the lab's own affair: %s"
+                                    "%s is managed by the lab: %s"
                                             .formatted(flag.name(), affair.reason()));
                         });
         return flag;
@@ -57,7 +55,9 @@ final class Flags {
         return Optional.ofNullable(BY_NAME.get(plain(word)));
     }
 
-    /** The flag of this name, or of the one that is nearest. */
+    /**
+ * The flag with this name, or with the closest spelling.
+ */
     static Optional<Flag> meant(String word) {
         return find(word)
                 .or(() -> Spelling.nearest(plain(word), BY_NAME.keySet()).flatMap(Flags::find));
@@ -78,7 +78,9 @@ final class Flags {
                 : "there is no flag '%s': did you mean %s?".formatted(word, near);
     }
 
-    /** Those of which it is a part, or else the one from which a slip has led. */
+    /**
+ * The names that contain this text, or else the closest spelling.
+ */
     private static List<String> near(String word) {
         var names = all().stream().filter(Flags::isFree).map(Flag::name).toList();
         var longer = names.stream().filter(name -> name.contains(word)).limit(HINTS).toList();

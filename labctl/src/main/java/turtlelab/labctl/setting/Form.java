@@ -11,10 +11,9 @@ import java.util.stream.Stream;
 import turtlelab.ctl.flag.GoDuration;
 
 /**
- * How people write the value of a flag, and what etcd takes of it.
- *
- * @param use examples, for somebody who has written something else
- * @param reading what etcd takes; nothing when the text makes no sense
+ * The accepted syntax of a flag's value, and its conversion to etcd's form.
+ * @param use examples for error messages
+ * @param reading converts to etcd's form; empty if the text is invalid
  */
 record Form(String use, Function<String, Optional<String>> reading) {
 
@@ -32,7 +31,9 @@ record Form(String use, Function<String, Optional<String>> reading) {
     private static final Form LENGTH = new Form("500ms, 10s or 1h", Form::time);
     private static final Form ORIGINS = new Form("http://HOST:PORT, or several", Form::origins);
 
-    /** Those whose kind says too little: numbers with a unit, and words of which there are few. */
+    /**
+ * Flags whose type is not specific enough: numbers with a unit, and enumerations.
+ */
     private static final Map<String, Form> SPECIAL =
             Map.of(
                     "quota-backend-bytes",
@@ -55,10 +56,9 @@ record Form(String use, Function<String, Optional<String>> reading) {
                     oneOf("basic", "extensive"));
 
     /**
-     * How the value of this flag is written.
-     *
-     * @param kind as the table of flags has it
-     */
+ * The format of this flag's value.
+ * @param kind its type in the flag table
+ */
     static Form of(String flag, String kind) {
         var special = SPECIAL.get(flag);
         if (special != null) {
@@ -79,7 +79,9 @@ record Form(String use, Function<String, Optional<String>> reading) {
                 text -> Stream.of(words).filter(text::equalsIgnoreCase).findFirst());
     }
 
-    /** A number of such units, above zero, or a length of time. */
+    /**
+ * A positive number of these units, or a duration.
+ */
     private static Form in(Duration unit, String use) {
         return new Form(
                 use,
@@ -114,7 +116,9 @@ record Form(String use, Function<String, Optional<String>> reading) {
         return text.equals("-1") ? Optional.of(text) : bytes(text);
     }
 
-    /** In steps of 1024, as etcd's own sizes are. */
+    /**
+ * Parses a size in multiples of 1024, like etcd's own sizes.
+ */
     private static Optional<String> bytes(String text) {
         var size = SIZE.matcher(text.toLowerCase(Locale.ROOT));
         if (!size.matches()) {

@@ -14,13 +14,14 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.join.yaml.ConfigKeys;
 
 /**
- * A node's variables in etcd's other two notations. Those that are no flag are left out: they set
- * nothing.
+ * A formatter of a node's variables as command-line flags or YAML. Variables that are not etcd flags have no effect and are omitted.
  */
 public final class Notation {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
 
-    /** By a file, etcd 3.4 has its gateway off unless it is told. */
+    /**
+ * With a config file, etcd 3.4 disables its gateway unless this is set.
+ */
     private static final String GATEWAY = "ETCD_ENABLE_GRPC_GATEWAY";
 
     private Notation() {}
@@ -76,7 +77,7 @@ public final class Notation {
         }
         return switch (flag.kind()) {
             case "BOOL" -> String.valueOf(TRUE.contains(text));
-            case "UINT", "INT" -> text.replaceFirst("^0+(?=[0-9])", ""); // else it were octal
+            case "UINT", "INT" -> text.replaceFirst("^0+(?=[0-9])", ""); // a leading 0 means octal
             case "DURATION" ->
                     GoDuration.parse(text)
                             .map(Duration::toNanos)
@@ -86,7 +87,9 @@ public final class Notation {
         };
     }
 
-    /** YAML reads a text of JSON. */
+    /**
+ * A JSON string is valid YAML.
+ */
     private static String quoted(String text) {
         return TextNode.valueOf(text).toString();
     }

@@ -4,34 +4,36 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Flags that a lab gives to its nodes by itself, and why nobody else can. */
+/**
+ * The groups of flags that the lab sets itself, each with the reason why users cannot.
+ */
 enum OwnAffair {
     ADDRESSES(
-            "names, addresses and ports of nodes stand under `nodes:` and `ports:` in lab.yaml",
+            "names, addresses and ports of nodes are set under `nodes:` and `ports:` in lab.yaml",
             "name",
             "listen-peer-urls",
             "listen-client-urls",
             "initial-advertise-peer-urls",
             "advertise-client-urls"),
     TOKEN("it is `token:` in lab.yaml", "initial-cluster-token"),
-    DATA("each node has a folder of its own for its data", "data-dir", "wal-dir"),
+    DATA("each node has its own data directory", "data-dir", "wal-dir"),
     FILES(
             "labctl writes the settings of each node, see `labctl config`",
             "env-file",
             "config-file",
             "version"),
     MEMBERS(
-            "the lab tells its nodes who is a member, and all are",
+            "the lab configures the membership, and every node is a member",
             "initial-cluster",
             "initial-cluster-state",
             "discovery-proxy",
             "proxy"),
-    GATEWAY("labctl asks its nodes through the gateway", "enable-grpc-gateway"),
+    GATEWAY("labctl queries its nodes through the gateway", "enable-grpc-gateway"),
     RECOVERY(
-            "it would tear the cluster apart at every start; give it to one node, once, by hand",
+            "it would split the cluster at every start; pass it manually to one node, once",
             "force-new-cluster"),
     ENCRYPTION(
-            "`labctl up --tls` makes certificates and names them",
+            "`labctl up --tls` creates and configures the certificates",
             "cert-file",
             "key-file",
             "client-cert-auth",
@@ -48,7 +50,9 @@ enum OwnAffair {
             "peer-auto-tls",
             "peer-crl-file");
 
-    /** Groups of flags by which nodes find a cluster themselves. */
+    /**
+ * The flag groups with which nodes discover a cluster themselves.
+ */
     private static final List<String> FINDING = List.of("Discovery", "Joining", "Automatic");
 
     private final String reason;
@@ -59,12 +63,16 @@ enum OwnAffair {
         this.flags = List.of(flags);
     }
 
-    /** What a user is told who wants to set it. */
+    /**
+ * The explanation for a user who tries to set the flag.
+ */
     String reason() {
         return reason;
     }
 
-    /** The affair that this flag belongs to, if it is one. */
+    /**
+ * The group that reserves this flag, if any.
+ */
     static Optional<OwnAffair> of(Flag flag) {
         return FINDING.stream().anyMatch(flag.group()::startsWith)
                 ? Optional.of(MEMBERS)

@@ -10,26 +10,23 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * What the nodes of a lab are set to, beside all that the lab gives them itself. Each value makes
- * sense on its own.
- *
- * @param written values as somebody has written them, by the flag for all nodes ({@code log-level})
- *     or the node's name and the flag for one ({@code turtle2:log-level})
+ * The user's etcd flags for a lab's nodes, in addition to those that the lab sets. Each value is valid on its own.
+ * @param written values as the user wrote them, keyed by flag for all nodes ({@code log-level}) or by node and flag for one ({@code turtle2:log-level})
  */
 @JsonDeserialize(using = SettingsReader.class)
 public record Settings(@JsonValue Map<String, String> written) {
 
-    /** Everything as it is by default. */
+    /**
+ * All defaults.
+ */
     public static final Settings NONE = new Settings(Map.of());
 
     private static final String OF = ":";
 
     /**
-     * Checks each.
-     *
-     * @throws IllegalArgumentException when there is no such flag, it is the lab's own affair, or
-     *     its value makes no sense
-     */
+ * Validates each setting.
+ * @throws IllegalArgumentException when a flag is unknown or reserved, or its value is invalid
+ */
     public Settings {
         var checked = new LinkedHashMap<String, String>();
         written.forEach(
@@ -45,7 +42,9 @@ public record Settings(@JsonValue Map<String, String> written) {
         return node(key) + flag(key).name();
     }
 
-    /** Whose it is, with the colon; empty for all. */
+    /**
+ * The key's node prefix including the colon; empty if it applies to all nodes.
+ */
     private static String node(String key) {
         return key.substring(0, key.indexOf(OF) + 1);
     }
@@ -55,10 +54,9 @@ public record Settings(@JsonValue Map<String, String> written) {
     }
 
     /**
-     * The same with this set, or left alone again where there is no value.
-     *
-     * @throws IllegalArgumentException as when they are made
-     */
+ * A copy with this flag set, or unset if the value is blank.
+ * @throws IllegalArgumentException as the constructor does
+ */
     public Settings with(String key, String value) {
         var all = new LinkedHashMap<>(written);
         all.remove(plain(key));
@@ -68,14 +66,18 @@ public record Settings(@JsonValue Map<String, String> written) {
         return new Settings(all);
     }
 
-    /** With those that stand beside a node in the lab's file, for that node alone. */
+    /**
+ * A copy with a node's own settings from the lab file added, for that node only.
+ */
     public Settings with(String node, Settings own) {
         var all = new LinkedHashMap<>(written);
         own.written.forEach((flag, value) -> all.put(node + OF + flag, value));
         return new Settings(all);
     }
 
-    /** Those that count for this node: its own before those for all. */
+    /**
+ * The effective settings of this node: its own override the lab-wide ones.
+ */
     public Settings of(String node) {
         var all = new LinkedHashMap<>(written);
         all.keySet().removeIf(key -> key.contains(OF));
@@ -93,7 +95,9 @@ public record Settings(@JsonValue Map<String, String> written) {
         return written.isEmpty();
     }
 
-    /** As this node finds them in its file: by etcd's variables, in etcd's units. */
+    /**
+ * The settings as written to this node's file: etcd's variables, in etcd's units.
+ */
     public Map<String, String> variables(String node) {
         var variables = new LinkedHashMap<String, String>();
         of(node).written
@@ -106,10 +110,9 @@ public record Settings(@JsonValue Map<String, String> written) {
     }
 
     /**
-     * Checks that this node can start with all that count for it.
-     *
-     * @throws IllegalArgumentException when etcd refuses them together
-     */
+ * Checks that this node can start with its effective settings.
+ * @throws IllegalArgumentException when etcd rejects the combination
+ */
     public void check(String node) {
         Contradiction.in(variables(node))
                 .ifPresent(
@@ -141,7 +144,9 @@ public record Settings(@JsonValue Map<String, String> written) {
         return flags;
     }
 
-    /** The flags among them that turtled takes, and does nothing by. */
+    /**
+ * The flags set here that turtled accepts but ignores.
+ */
     public Stream<String> idleOnTurtled() {
         return written.keySet().stream()
                 .map(Settings::flag)
@@ -150,7 +155,9 @@ public record Settings(@JsonValue Map<String, String> written) {
                 .distinct();
     }
 
-    /** As one would type them: {@code quota-backend-bytes=16M turtle2:log-level=debug}. */
+    /**
+ * In command-line form: {@code quota-backend-bytes=16M turtle2:log-level=debug}.
+ */
     @Override
     public String toString() {
         return written.entrySet().stream()

@@ -9,7 +9,9 @@ import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** Reads {@code settings:} of a file, and stops at the first that is wrong. */
+/**
+ * A deserializer for {@code settings:} that fails at the first invalid entry.
+ */
 final class SettingsReader extends JsonDeserializer<Settings> {
 
     @Override
@@ -45,7 +47,9 @@ final class SettingsReader extends JsonDeserializer<Settings> {
         };
     }
 
-    /** A file without them. */
+    /**
+ * The value for a file without settings.
+ */
     @Override
     public Settings getNullValue(DeserializationContext context) {
         return Settings.NONE;

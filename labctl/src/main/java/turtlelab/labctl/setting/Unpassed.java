@@ -9,14 +9,15 @@ import java.util.stream.Stream;
 import turtlelab.drivers.exec.Command;
 
 /**
- * Settings in labctl's own environment, where people have them for etcd. Nodes get none of them,
- * since their next start may come from another shell; so it is said.
+ * The warnings about etcd variables in labctl's own environment. Nodes inherit none of them, since their next start may come from another shell.
  */
 public final class Unpassed {
 
     private static final String PREFIX = "ETCD_";
 
-    /** Stands in the environment of many images, and sets nothing. */
+    /**
+ * Defined by many container images, but not a setting.
+ */
     private static final String OF_IMAGES = "ETCD_VERSION";
 
     private Unpassed() {}
@@ -33,10 +34,9 @@ public final class Unpassed {
     }
 
     /**
-     * What to tell: how to set them after all, and which of them the lab sets itself.
-     *
-     * @param known what has been set in a way that counts
-     */
+ * Returns warnings that show how to set each variable, or that the lab sets it itself.
+ * @param known the settings that are already in effect
+ */
     public static List<String> told(Map<String, String> environment, Settings known) {
         var variables =
                 environment.entrySet().stream()

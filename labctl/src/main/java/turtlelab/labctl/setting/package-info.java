@@ -1,4 +1,6 @@
-/** What the nodes of a lab are set to: etcd's flags, and their values as people write them. */
+/**
+ * Node settings of a lab: etcd's flags, and the parsing of their values.
+ */
 @NullMarked
 package turtlelab.labctl.setting;
 

@@ -11,17 +11,18 @@ import turtlelab.join.quorum.Verdict;
 import turtlelab.join.quorum.Voters;
 
 /**
- * What a deed would do to the cluster in a picture, by the sums of the quorum guard. It asks no
- * node, so it answers at once, also in slow motion.
+ * A prediction of an action's effect, from the cluster view and the quorum guard's arithmetic. It contacts no node, so it returns at once, even in slow motion.
  */
 record Foresight(Picture picture) {
     private static final Set<String> CUTS =
             Set.of("partition", "isolate", "halves", "bridge", "ring", "flap");
-    private static final String HANDOVER = " catches up and leads in a new term. Writes wait.";
+    private static final String HANDOVER = " catches up and becomes leader in a new term. Writes wait.";
     private static final String RESET =
             "The lesson begins again at step 1, with a new lab. The keys of this one are lost.";
 
-    /** Whether writes would go on, why, and who would take no part. */
+    /**
+ * Whether writes would continue, why, and which nodes would be unavailable.
+ */
     record Prospect(boolean safe, String sentence, List<String> without) {}
 
     Prospect of(Deed deed) {
@@ -34,10 +35,10 @@ record Foresight(Picture picture) {
             case ADD -> adding();
             case START, RESUME -> harmless(returning(name));
             case SLOW -> harmless(slowing(name));
-            case LEAD -> harmless(name + (leads(name) ? " leads already." : HANDOVER));
-            case HEAL, HEAL_ALL -> harmless("Who was left behind catches up with the leader.");
-            case PUT -> asking("It counts once a majority has it on disk.", name);
-            case GET -> asking("It is answered once a majority has confirmed the leader.", name);
+            case LEAD -> harmless(name + (leads(name) ? " is already the leader." : HANDOVER));
+            case HEAL, HEAL_ALL -> harmless("Lagging members catch up with the leader.");
+            case PUT -> asking("The write is committed once a majority has it on disk.", name);
+            case GET -> asking("The read returns once a majority has confirmed the leader.", name);
             case LESSON_SOLVE -> harmless("The commands that solve this step are run for you.");
             case LESSON_RESET -> new Prospect(false, RESET, List.of());
             default -> harmless("");
@@ -57,7 +58,7 @@ record Foresight(Picture picture) {
 
     private Prospect removing(String name) {
         if (!picture.voters().contains(name)) {
-            return new Prospect(true, name + " has no vote: the quorum stays.", List.of(name));
+            return new Prospect(true, name + " is not a voter: the quorum is unchanged.", List.of(name));
         }
         var verdict = QuorumGuard.remove(voters(), picture.partakers().contains(name));
         return told(verdict, election(name, verdict), List.of(name));
@@ -72,7 +73,7 @@ record Foresight(Picture picture) {
                         .orElse(0);
         int quorum = voters().quorum();
         var sentence =
-                "%s and %s would not hear each other. One turtle could gather %d, and it takes %d."
+                "%s and %s would be partitioned. A candidate could get at most %d of the votes; quorum is %d."
                         .formatted(one, other, party, quorum);
         var left =
                 picture.leader()
@@ -81,7 +82,9 @@ record Foresight(Picture picture) {
         return new Prospect(party >= quorum, sentence, left.stream().toList());
     }
 
-    /** The voters who answer and have a whole link with this one, itself among them. */
+    /**
+ * The number of responding voters with a two-way link to this one, including itself.
+ */
     private int reached(String from, Event.Link more) {
         var cuts =
                 Stream.concat(
@@ -98,17 +101,19 @@ record Foresight(Picture picture) {
                         .count();
     }
 
-    /** One that is no member may also be a newcomer, which joins when it starts. */
+    /**
+ * A node that is not a member may also be a new one, which joins when it starts.
+ */
     private String returning(String name) {
         return picture.members().isEmpty() || picture.member(name).isPresent()
-                ? name + " comes back with what it has, and catches up."
-                : "%s is no member. If it was removed, only `labctl replace %s` brings it back."
+                ? name + " rejoins with its data, and catches up."
+                : "%s is not a member. If it was removed, only `labctl replace %s` brings it back."
                         .formatted(name, name);
     }
 
     private String slowing(String name) {
         if (leads(name)) {
-            return name + " leads: every write would wait for its slow links.";
+            return name + " is the leader: every write would wait for its slow links.";
         }
         long others = picture.partakers().stream().filter(it -> !it.equals(name)).count();
         return others >= voters().quorum()

@@ -14,14 +14,18 @@ import turtlelab.classroom.hand.Hands;
 import turtlelab.classroom.journal.Journal;
 import turtlelab.drivers.exec.LabFailure;
 
-/** Does deeds by the very commands that it shows for them. */
+/**
+ * An executor that performs each page action by running the labctl command shown for it.
+ */
 public final class LabHands implements Hands {
     private static final int REFUSED = 2;
     private static final int UNMET = 7;
     private static final int AT_ONCE = 8;
     private static final Duration TURN = Duration.ofSeconds(20);
 
-    /** A client may wait for a step of time, and a verb for a message: these wait for nobody. */
+    /**
+ * These skip the lock: a client may wait for a clock step, and a command for a held message.
+ */
     private static final Set<String> UNQUEUED = Set.of("ctl", "time");
 
     private final Journal journal;
@@ -35,21 +39,24 @@ public final class LabHands implements Hands {
         Ran run(List<String> words);
     }
 
-    /** What a command has left: its exit code, and all that it has printed. */
+    /**
+ * A command's exit code and all of its output.
+ */
     public record Ran(int exitCode, String said) {}
 
     /**
-     * Hands on the lab that this journal tells of.
-     *
-     * @param endpoints the client URL of a node by its name
-     */
+ * Creates an executor for the lab that this journal describes.
+ * @param endpoints maps a node's name to its client URL
+ */
     public LabHands(Journal journal, Function<String, String> endpoints, Verbs verbs) {
         this.journal = journal;
         this.endpoints = endpoints;
         this.verbs = verbs;
     }
 
-    /** Whether a deed is under way. */
+    /**
+ * Whether an action is in progress.
+ */
     public boolean areBusy() {
         return hands.availablePermits() < AT_ONCE;
     }
@@ -69,7 +76,7 @@ public final class LabHands implements Hands {
     @Override
     public Outcome perform(Deed deed, Optional<String> despite) throws InterruptedException {
         if (!hands.tryAcquire()) {
-            return new Outcome("", Ending.FAILED, "too much is under way: wait for it to end");
+            return new Outcome("", Ending.FAILED, "too many commands are running: wait for them to finish");
         }
         try {
             var words = new Wording(journal.picture(), endpoints).of(deed);
@@ -84,12 +91,12 @@ public final class LabHands implements Hands {
     private Outcome inTurn(List<String> words, Optional<String> despite)
             throws InterruptedException {
         if (!turn.tryLock(TURN.toSeconds(), TimeUnit.SECONDS)) {
-            var why = "another command is still under way: try again when it has ended";
+            var why = "another command is still running: try again when it has finished";
             return new Outcome(Wording.typed(words), Ending.FAILED, why);
         }
         try {
             var outcome = run(words);
-            // Consent is to one sentence: where the guard says another by now, it is asked anew.
+            // The user confirmed one specific warning; a different one needs a new confirmation.
             return outcome.ending() == Ending.REFUSED && despite.equals(Optional.of(outcome.said()))
                     ? run(Stream.concat(words.stream(), Stream.of("--force")).toList())
                     : outcome;
@@ -103,7 +110,9 @@ public final class LabHands implements Hands {
         return new Outcome(Wording.typed(words), ending(words, ran), told(words, ran));
     }
 
-    /** What it has printed, unless that is nothing, or what the lesson on the page says already. */
+    /**
+ * The command's output, unless it is empty or repeats what the lesson on the page shows.
+ */
     private static String told(List<String> words, Ran ran) {
         var said = ran.said().strip();
         if (ran.exitCode() == 0 && said.isEmpty() && words.contains("get")) {
@@ -116,7 +125,9 @@ public final class LabHands implements Hands {
         };
     }
 
-    /** Only a fault can be forced: whatever else is refused has simply failed. */
+    /**
+ * Only a fault can be forced; any other refusal counts as a failure.
+ */
     private static Ending ending(List<String> words, Ran ran) {
         if (ran.exitCode() == 0) {
             return Ending.DONE;

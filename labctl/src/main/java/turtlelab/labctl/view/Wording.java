@@ -9,15 +9,16 @@ import turtlelab.classroom.picture.Picture;
 import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LabFailure;
 
-/** The command line of labctl that does a deed. */
+/**
+ * A translator from page actions to labctl command lines.
+ */
 record Wording(Picture picture, Function<String, String> endpoints) {
     private static final String SLOW = "200ms";
 
     /**
-     * Without the word {@code labctl}.
-     *
-     * @throws LabFailure when it cannot be said in this picture
-     */
+ * The arguments after {@code labctl}.
+ * @throws LabFailure when the action is impossible in this cluster state
+ */
     List<String> of(Deed deed) {
         var said = deed.words();
         return switch (deed.verb()) {
@@ -35,13 +36,13 @@ record Wording(Picture picture, Function<String, String> endpoints) {
             case LEAD -> line("ctl --endpoints", atLeader(), "move-leader", id(said));
             case PUT -> call("put", said);
             case GET -> call("get", said);
-            case TIME_FULL -> line("time full");
-            case TIME_TENTH -> line("time tenth");
-            case TIME_HUNDREDTH -> line("time hundredth");
-            case TIME_HAND -> line("time hand");
+            case TIME_FULL -> line("time normal");
+            case TIME_TENTH -> line("time 0.1x");
+            case TIME_HUNDREDTH -> line("time 0.01x");
+            case TIME_HAND -> line("time manual");
             case TIME_NEXT -> line("time next");
-            case LET_GO -> line("time go", said.getFirst());
-            case LOSE -> line("time lose", said.getFirst());
+            case LET_GO -> line("time deliver", said.getFirst());
+            case LOSE -> line("time drop", said.getFirst());
             case LESSON_START -> line("lesson start", said.getFirst());
             case LESSON_PREDICT -> line("lesson predict", said.getFirst());
             case LESSON_CHECK -> line("lesson check");
@@ -52,7 +53,9 @@ record Wording(Picture picture, Function<String, String> endpoints) {
         };
     }
 
-    /** As one types it into a shell. */
+    /**
+ * The command line, quoted for a shell.
+ */
     static String typed(List<String> words) {
         return "labctl " + Command.of(words).shown();
     }
@@ -77,14 +80,14 @@ record Wording(Picture picture, Function<String, String> endpoints) {
 
     private String id(List<String> said) {
         return picture.member(said.getFirst())
-                .orElseThrow(() -> refusal(said.getFirst() + " is no member of the cluster"))
+                .orElseThrow(() -> refusal(said.getFirst() + " is not a member of the cluster"))
                 .id();
     }
 
     private String atLeader() {
         return endpoints.apply(
                 picture.leader()
-                        .orElseThrow(() -> refusal("nobody leads now: bring a majority back")));
+                        .orElseThrow(() -> refusal("the cluster has no leader: bring a majority back")));
     }
 
     private static LabFailure refusal(String why) {

@@ -1,4 +1,6 @@
-/** What the picture of a lab shows, and what its buttons do. */
+/**
+ * The backend of a lab's live view: what it shows, and what its buttons do.
+ */
 @NullMarked
 package turtlelab.labctl.view;
 

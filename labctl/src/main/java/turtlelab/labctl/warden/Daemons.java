@@ -17,8 +17,7 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.room.ConnectionOwners;
 
 /**
- * The nodes' daemons as they were seen last. Asking a container or a machine is dear, and so is
- * rare.
+ * A cache of the nodes' processes. Querying a container or machine is expensive, so it is rare.
  */
 final class Daemons {
 
@@ -62,8 +61,8 @@ final class Daemons {
     }
 
     /**
-     * Whose connection comes from this address; on loopback all have the same, so the owner tells.
-     */
+ * The node that opened this connection. On loopback all share one address, so the PID decides.
+ */
     Optional<NodeSpec> calling(InetSocketAddress from, InetSocketAddress to) {
         var daemons = seen.entrySet().stream();
         if (!from.getAddress().isLoopbackAddress()) {

@@ -11,7 +11,9 @@ import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 
-/** Takes the processor from starving nodes: a thread for each, which pauses and resumes it. */
+/**
+ * A throttler of nodes' CPU time: one thread per node repeatedly pauses and resumes it.
+ */
 final class Famine {
 
     private static final long BEAT_MILLIS = 500;
@@ -19,7 +21,9 @@ final class Famine {
     private final Map<NodeSpec, Thread> threads = new HashMap<>();
     private Climate climate = new Climate(List.of(), 0);
 
-    /** On return no signal is sent that this climate does not want. */
+    /**
+ * After this returns, no signal is sent that contradicts these faults.
+ */
     synchronized void set(LiveLab lab, Climate next) {
         climate = next;
         threads.values().removeIf(it -> !it.isAlive());
@@ -30,7 +34,7 @@ final class Famine {
                         _ ->
                                 Thread.ofPlatform()
                                         .daemon()
-                                        .name("famine")
+                                        .name("cpu-throttle")
                                         .start(() -> starve(lab, node)));
             }
         }
@@ -44,7 +48,7 @@ final class Famine {
                 signal(lab, node, Signal.CONT);
                 lab.time().pause(Duration.ofMillis(Math.round((1 - share) * BEAT_MILLIS)));
             }
-        } catch (InterruptedException | LabFailure _) { // the next round begins anew
+        } catch (InterruptedException | LabFailure _) { // the next reconciliation restarts the thread
             return;
         }
     }

@@ -16,7 +16,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.relay.Link;
 import turtlelab.labctl.relay.Weather;
 
-/** Cuts and losses as a table of nftables in each node's own network, replaced as a whole. */
+/**
+ * An injector of partitions and packet loss: one nftables table per node, replaced as a whole.
+ */
 final class Firewall implements Post.Matter<String> {
 
     private static final String TABLE = "table ip turtlelab";
@@ -35,7 +37,9 @@ final class Firewall implements Post.Matter<String> {
                 : table(lab.lab(), node, weather);
     }
 
-    /** Packets of peers are dropped where they arrive, so that their sender hears of nothing. */
+    /**
+ * Peer packets are dropped at the receiver, so that the sender gets no error.
+ */
     static Optional<String> table(Lab lab, NodeSpec node, Map<Link, Weather> weather) {
         var in = new StringBuilder();
         for (var peer : lab.nodes()) {

@@ -10,7 +10,9 @@ import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.relay.Gate;
 import turtlelab.labctl.relay.Lookout;
 
-/** A call to the {@link Gate} in a lab's warden. For one thread. */
+/**
+ * A client of the {@link Gate} in a lab's fault daemon. Not thread-safe.
+ */
 public final class GateLine implements Closeable {
 
     static final String STATE = "state";
@@ -24,7 +26,9 @@ public final class GateLine implements Closeable {
 
     private final Conversation warden;
 
-    /** Whether it was done, and how the gate stands then. */
+    /**
+ * Whether the request succeeded, and the queue's state after it.
+ */
     record Answer(boolean done, Gate.State state) {}
 
     public GateLine(Lodge lodge) throws IOException {
@@ -55,7 +59,9 @@ public final class GateLine implements Closeable {
         return ask(LOSE + " " + number).done();
     }
 
-    /** From the first time on the relays are watched, until this is closed. */
+    /**
+ * Returns new traffic. The first call subscribes to the relays, until this client is closed.
+ */
     public Lookout.News news() throws IOException {
         warden.say(NEWS);
         return warden.hear(Lookout.News.class, PATIENCE);

@@ -12,7 +12,9 @@ import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.relay.Gate;
 import turtlelab.labctl.relay.Lookout;
 
-/** Answers one caller of the warden: about the pace of the lab, and the messages at its relays. */
+/**
+ * The fault daemon's handler for one control connection: clock speed and relayed messages.
+ */
 final class Gatekeeper implements Reception.Clerk {
 
     private final Gate gate;
@@ -22,9 +24,11 @@ final class Gatekeeper implements Reception.Clerk {
         this.gate = gate;
     }
 
-    /** Serves in the lodge for as long as the warden lives. */
+    /**
+ * Serves on the fault daemon's socket until the daemon exits.
+ */
     static void open(Lodge lodge, Gate gate) throws IOException {
-        Reception.open("gate", new LabSocket(lodge.path()).listen(), () -> new Gatekeeper(gate));
+        Reception.open("relay-control", new LabSocket(lodge.path()).listen(), () -> new Gatekeeper(gate));
     }
 
     @Override
@@ -60,7 +64,9 @@ final class Gatekeeper implements Reception.Clerk {
         return Duration.ofNanos(Math.max(0, Long.parseLong(word)));
     }
 
-    /** The first news are of the messages that wait already. */
+    /**
+ * The first update lists the messages that are already held.
+ */
     private Lookout.News news() {
         if (reader != null) {
             return reader.news().forTheEye();

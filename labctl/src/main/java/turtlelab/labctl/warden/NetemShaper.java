@@ -23,7 +23,9 @@ import turtlelab.labctl.relay.Weather;
  */
 final class NetemShaper implements Post.Matter<List<String>> {
 
-    /** Clients may arrive on any device. The handle tells our queues from an administrator's. */
+    /**
+ * Clients may arrive on any device. The handle distinguishes our queues from an administrator's.
+ */
     private static final String SCRIPT =
             """
             for device in /sys/class/net/*/ifindex; do

@@ -11,25 +11,33 @@ import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Tells each node of something whenever that changes, and again when it has a new daemon. */
+/**
+ * An updater that applies one kind of fault state to each node when it changes or the node restarts.
+ */
 final class Post<T> {
 
     private final Matter<T> matter;
     private final Map<NodeSpec, Told<T>> told = new HashMap<>();
 
-    /** Whether a warden before this one may have left something. */
+    /**
+ * Whether a previous fault daemon may have left state behind.
+ */
     private final boolean inherits;
 
-    /** What is kept at the node itself. */
+    /**
+ * An injector of fault state that is kept on the node itself.
+ */
     interface Matter<T> {
         Kind.Effect effect();
 
-        /** Empty where all is to be well. */
+        /**
+ * The desired state; empty if the node is to have no such fault.
+ */
         Optional<T> wanted(LiveLab lab, NodeSpec node, Climate climate);
 
         /**
-         * Returns false when the node cannot listen now; throws a {@link LabFailure} when it fails.
-         */
+ * Returns false if the node cannot be updated now; throws a {@link LabFailure} on failure.
+ */
         boolean tell(LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<T> wanted);
     }
 

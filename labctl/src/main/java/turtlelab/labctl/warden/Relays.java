@@ -25,7 +25,7 @@ import turtlelab.labctl.relay.Relay;
 import turtlelab.labctl.relay.Sky;
 
 /**
- * A relay before each port of a daemon that listens; a dead node's port refuses, as without one.
+ * A manager of one relay per port of each listening node; a dead node's port refuses connections.
  */
 final class Relays {
 
@@ -48,7 +48,9 @@ final class Relays {
         this.daemons = daemons;
     }
 
-    /** Closes what has no daemon behind it, and opens what this node lacks. */
+    /**
+ * Closes relays whose process is gone, and opens those that this node lacks.
+ */
     void follow(LiveLab lab, NodeSpec node) throws IOException {
         for (var each = open.entrySet().iterator(); each.hasNext(); ) {
             var entry = each.next();
@@ -66,7 +68,9 @@ final class Relays {
         }
     }
 
-    /** Whether a daemon runs that does not listen yet. */
+    /**
+ * Whether a node is running but not listening yet.
+ */
     boolean awaitNodes() {
         return !starting.isEmpty();
     }
@@ -124,7 +128,7 @@ final class Relays {
                         .filter(it -> firewallDrops && it.getValue().cut())
                         .map(Map.Entry::getKey)
                         .collect(Collectors.toSet());
-        // After a cut TCP would wait for as long again before its next try.
+        // After a cut, TCP's backoff would delay the next retry by as long as the cut lasted.
         toReset.removeAll(dropped);
         if (firewallDrops) {
             weather.replaceAll((_, it) -> it.withoutDrops());

@@ -9,7 +9,9 @@ import turtlelab.labctl.fault.kind.Climate;
 import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Disks and clocks, by the socket of each turtled. */
+/**
+ * An injector of disk and clock faults, through each turtled's control socket.
+ */
 final class Switches implements Post.Matter<Hardship> {
 
     @Override
@@ -26,7 +28,7 @@ final class Switches implements Post.Matter<Hardship> {
     public boolean tell(
             LiveLab lab, NodeSpec node, Optional<NodeProcess> daemon, Optional<Hardship> wanted) {
         if (daemon.isEmpty() || daemon.get().paused()) {
-            return daemon.isEmpty(); // the next daemon begins well
+            return daemon.isEmpty(); // the next process starts without faults
         }
         new NodeControlClient(lab, node).send(wanted.orElse(Hardship.NONE).line());
         return true;

@@ -24,8 +24,7 @@ import turtlelab.labctl.relay.Lookout;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Makes a lab what its book of faults says, many times a second. It runs in its {@link Lodge}, and
- * keeps nothing that the next one could not work out again.
+ * The daemon that reconciles a lab with its fault file, many times a second. It runs in a {@link Lodge}, and keeps no state that a successor could not rebuild.
  */
 public final class Warden {
 
@@ -48,7 +47,7 @@ public final class Warden {
         relays = new Relays(daemons, gate);
         try {
             Gatekeeper.open(lab.lodge(), gate);
-        } catch (IOException e) { // links go on, at full speed and unseen
+        } catch (IOException e) { // relays still work, at normal speed and unobserved
             log(e);
         }
         var inherited = new Book(lab.lodge()).read().faults();
@@ -59,23 +58,27 @@ public final class Warden {
                         new Post<>(new Switches(), inherited));
     }
 
-    /** Stays as long as the lab is there. */
-    public static void main(String[] words) throws InterruptedException {
+    /**
+ * Runs for as long as the lab exists.
+ */
+    public static void main(String[] args) throws InterruptedException {
         var folder = folder().orElseThrow();
         var warden = new Warden(LiveLab.on(folder.raised().orElseThrow(), folder));
-        Thread.ofPlatform().daemon().name("healer").start(warden::healInTime);
+        Thread.ofPlatform().daemon().name("fault-expiry").start(warden::healInTime);
         for (var now = folder(); now.isPresent(); now = folder()) {
             try {
                 warden.follow(now.get());
                 warden.makeRound();
-            } catch (LabFailure | UncheckedIOException e) { // such as a full disk: links go on
+            } catch (LabFailure | UncheckedIOException e) { // such as a full disk: keep relaying
                 warden.log(e);
             }
             Clock.SYSTEM.pause(warden.pause);
         }
     }
 
-    /** The lab's folder, wherever it was moved to. */
+    /**
+ * The lab's folder, even if it has been moved.
+ */
     private static Optional<LabFolder> folder() {
         try {
             var lodge =
@@ -116,7 +119,9 @@ public final class Warden {
         }
     }
 
-    /** Beside the rounds, since a start takes seconds and needs them. */
+    /**
+ * Runs on its own thread, since restarting a node takes seconds and needs the main loop.
+ */
     private void healInTime() {
         while (true) {
             try {
@@ -134,9 +139,9 @@ public final class Warden {
     }
 
     private synchronized void log(Exception problem) {
-        var words = String.valueOf(problem.getMessage());
-        if (logged.size() < MOST_LOGGED && logged.add(words)) {
-            System.err.println(Instant.now() + " " + words);
+        var message = String.valueOf(problem.getMessage());
+        if (logged.size() < MOST_LOGGED && logged.add(message)) {
+            System.err.println(Instant.now() + " " + message);
         }
     }
 }

@@ -1,6 +1,5 @@
 /**
- * The process that stays behind: it relays a lab's links, keeps its faults up, and ends them in
- * time.
+ * The lab's background daemon: it relays links, applies faults, and heals them when they expire.
  */
 @NullMarked
 package turtlelab.labctl.warden;

@@ -25,7 +25,7 @@ import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
 /**
- * How late a running {@code labctl view} tells of a write, and what it takes of a cluster's rate.
+ * A benchmark of the event latency of {@code labctl view}, and its cost in cluster throughput.
  */
 final class ViewCost {
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -67,9 +67,11 @@ final class ViewCost {
                 late[WRITES / 2], late[WRITES - 1]);
     }
 
-    /** The view stands still in half of the turns: on, off, off, on, so that a trend cancels. */
+    /**
+ * The view is paused in half of the rounds (on, off, off, on), so that a trend cancels out.
+ */
     private static void rates(String pid, Connections connections) throws InterruptedException {
-        var _ = puts(connections, Duration.ofSeconds(45)); // compilers do their work
+        var _ = puts(connections, Duration.ofSeconds(45)); // JIT warm-up
         var sums = new double[2];
         for (int turn = 0; turn < TURNS; turn++) {
             int stands = (turn + 1) / 2 % 2;

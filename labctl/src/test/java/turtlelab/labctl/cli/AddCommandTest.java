@@ -15,7 +15,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** {@code labctl add}: a newcomer that comes, and one that never does. */
+/**
+ * Tests of {@code labctl add} with a new node that starts, and one that never does.
+ */
 class AddCommandTest {
 
     @TempDir Path folder;
@@ -42,7 +44,7 @@ class AddCommandTest {
         var added = labctl("add", "turtle2");
         assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(added.out()).isEqualTo("turtle2 http://127.2.81.3:2379\n");
-        assertThat(added.err()).contains("turtle2: learner added", "turtle2: has its vote");
+        assertThat(added.err()).contains("turtle2: learner added", "turtle2: promoted to voter");
         assertThat(driver.learners).isEmpty();
     }
 
@@ -53,7 +55,9 @@ class AddCommandTest {
         assertThat(labctl("add").out()).startsWith("turtle5 ");
     }
 
-    /** Its port is taken, say: the cluster is as it was, and so is the lab. */
+    /**
+ * For example, its port is in use. The cluster and the lab stay unchanged.
+ */
     @Test
     void aLearnerThatNeverComesIsRemovedAgain() {
         driver.dying.add("turtle2");
@@ -62,7 +66,7 @@ class AddCommandTest {
         assertThat(added.out()).isEmpty();
         assertThat(added.err())
                 .contains("turtle2 died right after its start")
-                .contains("turtle2 is no member any more, and has been removed");
+                .contains("turtle2 has been removed from the cluster and the lab");
         assertThat(driver.learners).isEmpty();
         assertThat(driver.acts).contains("destroy turtle2");
         assertThat(labctl("status").out()).contains("turtle1").doesNotContain("turtle2");
@@ -77,7 +81,9 @@ class AddCommandTest {
         assertThat(again.exitCode()).as(again.err()).isZero();
     }
 
-    /** The node's own log went with the node, so another file is named, which is there. */
+    /**
+ * The node's own log is removed with it, so the error names a saved copy.
+ */
     @Test
     void theLogOfOneThatWasRemovedIsKeptWhereTheFailureSays() throws IOException {
         driver.dying.add("turtle2");

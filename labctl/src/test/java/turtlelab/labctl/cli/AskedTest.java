@@ -10,7 +10,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** What labctl says of itself. */
+/**
+ * Tests of labctl's version and help output.
+ */
 class AskedTest {
 
     @TempDir Path folder;

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.stage.Called;
 
-/** Files that lead to {@code /dev/full} are on a full disk. */
+/**
+ * Tests that simulate a full disk with links to {@code /dev/full}.
+ */
 @EnabledOnOs(OS.LINUX)
 class FullDiskTest {
 

@@ -59,7 +59,7 @@ class LabctlTest {
             assertThat(up.err())
                     .startsWith("labctl: nothing was started:\n")
                     .contains("  turtle2: 127.2.1.3:2379 is held by process ")
-                    .contains("cure: end it (kill " + ProcessHandle.current().pid() + ")");
+                    .contains("fix: stop it (kill " + ProcessHandle.current().pid() + ")");
             assertThat(driver.acts).isEmpty();
             assertThat(folder.resolve(".lab")).doesNotExist();
         }
@@ -86,7 +86,7 @@ class LabctlTest {
         assertThat(labctl("status", "turtle3").exitCode()).isEqualTo(5);
         assertThat(status.out())
                 .containsPattern("turtle3 .* removed ")
-                .contains("turtle3: it is no member of the cluster: run `labctl replace turtle3`");
+                .contains("turtle3: it is not a member of the cluster: run `labctl replace turtle3`");
         driver.outcasts.add("turtle3");
         assertThat(labctl("up").out()).contains("healthy: turtle1, turtle2 run etcd, turtle1 ");
     }
@@ -113,7 +113,7 @@ class LabctlTest {
         labctl("up");
         var up = labctl("up", "--nodes", "5");
         assertThat(up.exitCode()).isEqualTo(2);
-        assertThat(up.err()).contains("raised with 3 nodes").contains("labctl down");
+        assertThat(up.err()).contains("created with 3 nodes").contains("labctl down");
     }
 
     @Test
@@ -279,7 +279,7 @@ class LabctlTest {
         assertThat(labctl("--driver", "recording", "--engine=etcd", "config", "turtle1"))
                 .isEqualTo(behind);
         assertThat(labctl("--driver", "docker", "config", "turtle1").err())
-                .contains("raised with driver recording");
+                .contains("created with driver recording");
         assertThat(labctl("--driver", "recording", "quorum", "--members").err())
                 .startsWith("labctl quorum: ");
     }
@@ -303,8 +303,8 @@ class LabctlTest {
 
     @Test
     void wordsWithoutAVerbAreToldSo() {
-        assertThat(labctl("--lab", "lab.yaml").err()).contains("labctl: no verb");
-        assertThat(labctl("--frob").err()).contains("labctl: no verb");
+        assertThat(labctl("--lab", "lab.yaml").err()).contains("labctl: no command");
+        assertThat(labctl("--frob").err()).contains("labctl: no command");
     }
 
     @Test

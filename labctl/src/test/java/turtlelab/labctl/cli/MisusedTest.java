@@ -11,7 +11,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** What people type who do not know labctl yet. */
+/**
+ * Tests of the usage errors that new users make.
+ */
 class MisusedTest {
 
     @TempDir Path folder;
@@ -24,8 +26,8 @@ class MisusedTest {
     @Test
     void anUnknownVerbIsCalledThat() {
         assertThat(labctl("frob").err())
-                .isEqualTo("labctl: there is no verb 'frob'\nSee `labctl help`.\n");
-        assertThat(labctl("dns", "frob").err()).contains("labctl dns: there is no verb 'frob'");
+                .isEqualTo("labctl: there is no command 'frob'\nSee `labctl help`.\n");
+        assertThat(labctl("dns", "frob").err()).contains("labctl dns: there is no command 'frob'");
     }
 
     @ParameterizedTest
@@ -43,7 +45,7 @@ class MisusedTest {
         var call = labctl(word);
         assertThat(call.exitCode()).isEqualTo(1);
         assertThat(call.err())
-                .startsWith("labctl: there is no verb '%s'; did you".formatted(word))
+                .startsWith("labctl: there is no command '%s'; did you".formatted(word))
                 .contains("did you mean `labctl " + verb + "`?\n");
         assertThat(labctl("help", word).err()).startsWith(call.err().lines().toList().getFirst());
     }
@@ -53,12 +55,12 @@ class MisusedTest {
         assertThat(labctl("kill").err())
                 .startsWith("labctl kill: NODE is missing, as in `labctl kill turtle2`\n");
         assertThat(labctl("quorum").err()).contains("--members N is missing, as in `labctl quorum");
-        assertThat(labctl("dns").err()).startsWith("labctl dns: a verb is missing: serve, ");
+        assertThat(labctl("dns").err()).startsWith("labctl dns: a command is missing: serve, ");
     }
 
     @Test
     void aWordTooManyAndAnUnknownOptionAreCalledThat() {
-        assertThat(labctl("down", "now").err()).contains("labctl down: 'now' is a word too many");
+        assertThat(labctl("down", "now").err()).contains("labctl down: unexpected argument 'now'");
         assertThat(labctl("down", "--tmeout=3").err()).contains("there is no option --tmeout=3");
     }
 }

@@ -12,7 +12,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** {@code labctl replace}, and how {@code status} says that it is wanted. */
+/**
+ * Tests of {@code labctl replace}, and of how {@code status} suggests it.
+ */
 class ReplaceCommandTest {
 
     @TempDir Path folder;
@@ -36,7 +38,7 @@ class ReplaceCommandTest {
         assertThat(status.exitCode()).isEqualTo(5);
         assertThat(status.out())
                 .containsPattern("turtle3 .* corrupt ")
-                .contains("turtle3: its data differ from the others'")
+                .contains("turtle3: its data differs from the others'")
                 .contains("run `labctl replace turtle3`");
         assertThat(labctl("status", "--json").out())
                 .contains("\"health\" : \"corrupt\"")
@@ -50,8 +52,8 @@ class ReplaceCommandTest {
         assertThat(replaced.exitCode()).as(replaced.err()).isZero();
         assertThat(replaced.out()).isEqualTo("turtle3 http://127.2.82.4:2379\n");
         assertThat(replaced.err())
-                .contains("turtle3: no member any more", "turtle3: stopped", "turtle3: wiped")
-                .contains("turtle3: learner added", "turtle3: has its vote");
+                .contains("turtle3: member removed", "turtle3: stopped", "turtle3: wiped")
+                .contains("turtle3: learner added", "turtle3: promoted to voter");
         assertThat(driver.acts)
                 .containsSubsequence(
                         "remove member turtle3",
@@ -105,7 +107,7 @@ class ReplaceCommandTest {
         assertThat(failed.exitCode()).isEqualTo(4);
         assertThat(failed.err())
                 .contains("turtle3 died right after its start")
-                .contains("`labctl replace turtle3` goes on from here");
+                .contains("`labctl replace turtle3` resumes from here");
         driver.dying.clear();
         var again = labctl("replace", "turtle3");
         assertThat(again.exitCode()).as(again.err()).isZero();

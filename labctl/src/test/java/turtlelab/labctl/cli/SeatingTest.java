@@ -47,7 +47,7 @@ class SeatingTest {
                 .doesNotContain("127.1.91");
         labctl(folder, second, "down --seat 92");
         assertThat(shared).isEmptyDirectory();
-        assertThat(labctl("labs").err()).startsWith("No lab is raised on this machine");
+        assertThat(labctl("labs").err()).startsWith("No lab exists on this machine");
     }
 
     @Test
@@ -94,7 +94,7 @@ class SeatingTest {
     @ParameterizedTest
     @ValueSource(strings = {"exec turtle1 echo --seat x", "exec turtle1 -- --seat x"})
     void theWordsOfAnotherProgramAreLeftAlone(String line) {
-        assertThat(labctl(line).err()).contains("no lab is raised");
+        assertThat(labctl(line).err()).contains("no lab exists");
     }
 
     @Test

@@ -13,7 +13,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** {@code --set}: what a lab is set to reaches its nodes and stays with it. */
+/**
+ * Tests that settings from {@code --set} reach the nodes and persist with the lab.
+ */
 class SetOptionsTest {
 
     private static final String SMALL = "ETCD_QUOTA_BACKEND_BYTES=\"16777216\"";
@@ -68,8 +70,8 @@ class SetOptionsTest {
     @Test
     void whatCannotBeSetIsRefusedBeforeAnythingIsMade() {
         assertRefused("there is no flag 'quota-byte'", "quota-byte=1");
-        assertRefused("'lots' makes no sense", "quota-backend-bytes=lots");
-        assertRefused("data-dir is the lab's own affair", "data-dir=/tmp/x");
+        assertRefused("'lots' is invalid", "quota-backend-bytes=lots");
+        assertRefused("data-dir is managed by the lab", "data-dir=/tmp/x");
         assertRefused("FLAG=VALUE", "quota-backend-bytes");
         assertRefused("no node 'turtle9'", "turtle9:log-level=debug");
         assertRefused("five times", "election-timeout=100ms");
@@ -129,9 +131,9 @@ class SetOptionsTest {
     void aNumberAloneIsTheNumberOfNodes() {
         succeeds("up", "1");
         assertThat(driver.running()).hasSize(1);
-        assertThat(labctl("up", "5").err()).contains("raised with 1 nodes");
+        assertThat(labctl("up", "5").err()).contains("created with 1 nodes");
         assertThat(labctl("up", "4").err()).contains("4 nodes: use 1, 3, 5 or 7");
-        assertThat(labctl("up", "3", "--nodes", "5").err()).contains("3 nodes or 5? Say one");
+        assertThat(labctl("up", "3", "--nodes", "5").err()).contains("3 nodes or 5? Specify only one");
         assertThat(labctl("up", "turtle2").err()).contains("`labctl start turtle2`");
     }
 }

@@ -20,7 +20,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** Which lab labctl takes in a folder where {@code vagrant up} has run. */
+/**
+ * Tests of which lab labctl uses in a folder where {@code vagrant up} has run.
+ */
 class VagrantAdoptionTest {
 
     @TempDir Path folder;

@@ -14,7 +14,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** A lab for which nobody has written a {@code lab.yaml}, and how one comes to be. */
+/**
+ * Tests of a lab without a {@code lab.yaml}, and of creating that file.
+ */
 class WithoutFileTest {
 
     @TempDir Path folder;
@@ -30,7 +32,7 @@ class WithoutFileTest {
 
     @Test
     void upRaisesTheUsualLabAndSaysSoFirst() {
-        driver.placeless.add("turtle3"); // so that nobody listens on the usual addresses
+        driver.placeless.add("turtle3"); // keeps the default addresses free
         var up = labctl("up", "--engine", "etcd");
         assertThat(up.err()).startsWith("No lab.yaml here: ").contains("labctl init");
         assertThat(labctl("config", "turtle3").out()).contains("127.0.0.4").contains("turtle3=");
@@ -53,7 +55,7 @@ class WithoutFileTest {
         assertThat(labctlIn(other, "config", "turtle1", "--lab", "%s/lab".formatted(folder)).out())
                 .contains("127.2.49.2");
         assertThat(labctlIn(other, "status").err())
-                .startsWith("labctl: no lab is raised in " + other + ": run `labctl up`, or go to");
+                .startsWith("labctl: no lab exists in " + other + ": run `labctl up`, or go to");
     }
 
     @Test

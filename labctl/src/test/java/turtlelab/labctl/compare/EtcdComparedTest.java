@@ -12,7 +12,9 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.render.Progress;
 
-/** What the real etcd shows: the claims of the two posts are measured, not only told. */
+/**
+ * Measures the claims of the two posts against real etcd.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 class EtcdComparedTest {
 
@@ -34,7 +36,7 @@ class EtcdComparedTest {
         assertThat(learner.marks())
                 .extracting(Strip.Mark::what)
                 .startsWith("learner added", "starting")
-                .endsWith("has its vote");
+                .endsWith("promoted to voter");
     }
 
     @Test

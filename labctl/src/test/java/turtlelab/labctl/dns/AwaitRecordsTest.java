@@ -15,18 +15,22 @@ import turtlelab.join.srv.SrvTarget;
 import turtlelab.labctl.dns.AwaitRecords.Observer;
 import turtlelab.labctl.dns.AwaitRecords.Patience;
 
-/** Waiting for DNS, in time that passes only while somebody waits. */
+/**
+ * Tests waiting for DNS, with a fake clock that advances only during waits.
+ */
 class AwaitRecordsTest {
     private static final Duration TTL = Duration.ofSeconds(5);
     private static final Patience PATIENCE = new Patience(Duration.ofMinutes(10), TTL);
 
     private static final String CURE =
-            "%n  `labctl dns records` shows them, `labctl dns rm NODE` takes one out".formatted();
+            "%n  `labctl dns records` shows them, `labctl dns rm NODE` removes one".formatted();
 
     private final HandClock time = new HandClock();
     private final List<String> told = new ArrayList<>();
 
-    /** DNS as it is for somebody to whom the second node shows itself so late. */
+    /**
+ * An observer that sees the second node only after this delay.
+ */
     private Observer observer(String name, Duration late) {
         return new Observer(
                 name,

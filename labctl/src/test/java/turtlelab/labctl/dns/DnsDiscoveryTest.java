@@ -32,7 +32,9 @@ import turtlelab.labctl.dns.server.Misbehaviour;
 import turtlelab.labctl.dns.server.Zone;
 import turtlelab.labctl.lab.Ports;
 
-/** Real etcds behind our name server: found by it, compared with it, published in it. */
+/**
+ * Tests discovery, consistency checks and publishing with real etcd and the lab's name server.
+ */
 class DnsDiscoveryTest {
     private static final String DOMAIN = "lab.test";
     private static final List<String> V2_PATIENCE = List.of("--timeout=20s", "--total-timeout=60s");
@@ -53,7 +55,9 @@ class DnsDiscoveryTest {
         }
     }
 
-    /** Go asks port 53 of what /etc/resolv.conf says; a mount of its own leaves ours alone. */
+    /**
+ * Go queries port 53 of the server in /etc/resolv.conf; a private mount leaves the host's file alone.
+ */
     private void start(int number) throws IOException {
         var host = host(number);
         var resolv = folder.resolve("resolv.conf");
@@ -134,11 +138,13 @@ class DnsDiscoveryTest {
         awaitHealthy();
     }
 
-    /** All that a client says that knows the domain alone, in a process with our name server. */
+    /**
+ * The output of a client that knows only the domain and uses the lab's name server.
+ */
     private String ctl(String... words) throws Exception {
         var all = new ArrayList<>(List.of("ctl"));
         all.addAll(List.of(words));
-        // A busy machine changes no word of an answer.
+        // Keeps the output independent of machine load.
         all.addAll(1, all.contains("cluster-health") ? V2_PATIENCE : V3_PATIENCE);
         return labctl(Map.of("TURTLE_DNS_SERVER", at()), all);
     }
@@ -166,7 +172,9 @@ class DnsDiscoveryTest {
         return said;
     }
 
-    /** By a name server that this machine does not ask: the hosts' addresses come from it too. */
+    /**
+ * Uses a name server other than the system's, which must also resolve the hosts' addresses.
+ */
     private String wipedThirdJoins() throws Exception {
         return labctl(
                 Map.of(),
@@ -180,7 +188,9 @@ class DnsDiscoveryTest {
                         "--data-dir=" + folder.resolve("none")));
     }
 
-    /** It may have led: the others first have to elect somebody. */
+    /**
+ * The member may have been the leader, so an election may be needed first.
+ */
     private static void remove(Cluster cluster, long id) throws Exception {
         var deadline = Deadline.in(Duration.ofSeconds(60), Clock.SYSTEM);
         while (cluster.members().stream().anyMatch(it -> it.id() == id)) {
@@ -188,7 +198,7 @@ class DnsDiscoveryTest {
             try {
                 cluster.remove(id);
             } catch (IOException | ClusterRefused _) {
-                // No leader yet; asked again unless it has been done.
+                // No leader yet; retry unless the removal went through.
             }
         }
     }

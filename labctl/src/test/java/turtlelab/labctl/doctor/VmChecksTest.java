@@ -23,7 +23,9 @@ import turtlelab.labctl.lab.room.Finding;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** On machines of files: a good one, from which each test takes something away. */
+/**
+ * Tests on a fake root directory that starts as a suitable host; each test removes one prerequisite.
+ */
 class VmChecksTest {
 
     private static final String LEVEL_2 = "cx16 lahf_lm popcnt pni sse4_1 sse4_2 ssse3";
@@ -109,14 +111,14 @@ class VmChecksTest {
     @Test
     void stream10NeedsANewerProcessorThanStream9() throws IOException {
         cpu(LEVEL_2 + " svm");
-        onlyProblem(problems(), "x86-64-v3, this one reaches v2", "centos/stream9");
+        onlyProblem(problems(), "x86-64-v3 CPU, this one supports v2", "centos/stream9");
         assertThat(problems("bento/centos-stream-9", "10.0.0")).isEmpty();
     }
 
     @Test
     void tooLittleMemoryForAllMachinesIsToldInNumbers() throws IOException {
         memory(1);
-        onlyProblem(problems(), "machines want 2.0 GB", "fewer machines");
+        onlyProblem(problems(), "machines need 2.0 GB", "fewer machines");
         environment.put("LAB_MEMORY", "512");
         assertThat(problems()).isEmpty();
     }

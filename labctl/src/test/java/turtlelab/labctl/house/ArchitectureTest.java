@@ -5,7 +5,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.join.house.Layers;
 import turtlelab.join.house.TopDown;
 
-/** Who may use whom in labctl. */
+/**
+ * Tests the allowed dependencies between labctl's packages.
+ */
 class ArchitectureTest implements TopDown {
 
     private static final Layers LAYERS =

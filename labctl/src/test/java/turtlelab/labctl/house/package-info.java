@@ -1,4 +1,6 @@
-/** The rules of the house as tests: who may use whom in labctl. */
+/**
+ * Architecture tests: the allowed dependencies between labctl's packages.
+ */
 @NullMarked
 package turtlelab.labctl.house;
 

@@ -23,7 +23,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** On nodes that answer and have no keys: no canary starts there. */
+/**
+ * Tests with nodes that respond but hold no keys, so no canary starts.
+ */
 class DutyTest {
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();

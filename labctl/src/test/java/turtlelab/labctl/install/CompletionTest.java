@@ -18,7 +18,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** What a real bash offers; all shells have the same table. */
+/**
+ * Tests completion in a real bash; all shells use the same table.
+ */
 class CompletionTest {
 
     @TempDir Path folder;

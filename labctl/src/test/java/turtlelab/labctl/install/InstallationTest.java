@@ -70,7 +70,7 @@ class InstallationTest {
         var installation = new Installation(places, launcher);
         assertThatThrownBy(() -> installation.install(LABCTL))
                 .isInstanceOf(LabFailure.class)
-                .hasMessageStartingWith(others + " is somebody else's, and stays as it is: move");
+                .hasMessageStartingWith(others + " was not installed by labctl, and is left unchanged: move");
         assertThat(files()).containsExactly(others);
         assertThat(installation.uninstall()).isEmpty();
         assertThat(others).hasContent("mine");
@@ -82,8 +82,8 @@ class InstallationTest {
         new Installation(places, other).install(LABCTL);
         var installation = new Installation(places, launcher);
         assertThatThrownBy(() -> installation.install(LABCTL))
-                .hasMessageContaining("leads to " + other);
-        assertThatThrownBy(installation::uninstall).hasMessageContaining("leads to " + other);
+                .hasMessageContaining("points to " + other);
+        assertThatThrownBy(installation::uninstall).hasMessageContaining("points to " + other);
         assertThat(files()).hasSize(4);
     }
 

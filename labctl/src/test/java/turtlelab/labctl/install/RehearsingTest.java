@@ -17,7 +17,7 @@ import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Output;
 
 /**
- * When the launcher of a checkout fills the AOT cache. Its Java is a script that says its words.
+ * Tests when a checkout's launcher fills the AOT cache. Java is replaced by a script that prints its arguments.
  */
 class RehearsingTest {
 

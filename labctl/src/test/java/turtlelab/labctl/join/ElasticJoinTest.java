@@ -18,8 +18,7 @@ import turtlelab.join.base.Thorough;
 import turtlelab.labctl.cli.open.ExitCodes;
 
 /**
- * The seventeen cases of elastic-etcd's own end-to-end tests, on real etcds: each strategy founds a
- * cluster, restarts a node without and with joining again, brings a wiped node back, and grows.
+ * The seventeen cases of elastic-etcd's end-to-end tests, on real etcd: each strategy bootstraps a cluster, restarts a node with and without rejoining, restores a wiped node, and grows.
  */
 class ElasticJoinTest {
     private static final String LEARNED = "--wait=30s";
@@ -53,7 +52,7 @@ class ElasticJoinTest {
             assertThat(refused.exitCode()).isEqualTo(1);
             assertThat(refused.out()).isEmpty();
             assertThat(refused.err())
-                    .contains("cluster join failed: no entry waits for http://127.2.40.4:2380")
+                    .contains("cluster join failed: no member entry is prepared for http://127.2.40.4:2380")
                     .contains("etcdctl member add n4 --peer-urls=http://127.2.40.4:2380");
             stage.add(4);
             stage.joinAndStart(4, "dumb", "--cluster-size=5");
@@ -71,7 +70,9 @@ class ElasticJoinTest {
         }
     }
 
-    /** Whoever comes second is sent away, and takes its turn when the first has started. */
+    /**
+ * The second node is refused, and joins once the first has started.
+ */
     private static void growByTwoAtOnce(JoinStage stage) throws Exception {
         var both =
                 InParallel.map(
@@ -124,7 +125,9 @@ class ElasticJoinTest {
         stage.awaitVoters(4);
     }
 
-    /** Joining again with data only waits for the vote. */
+    /**
+ * Rejoining with data only waits for the promotion.
+ */
     private static void promoted(JoinStage stage, int number, String strategy) {
         var again = stage.join(number, strategy, LEARNED, "--explain");
         assertThat(again.exitCode()).as(again.err()).isZero();

@@ -24,7 +24,9 @@ import turtlelab.labctl.discovery.Tokens;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** Real etcds that start with nothing but what {@code labctl join} prints, and their service. */
+/**
+ * A fixture of real etcd nodes configured only by the output of {@code labctl join}, and their discovery service.
+ */
 final class JoinStage implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
@@ -150,7 +152,9 @@ final class JoinStage implements AutoCloseable {
         }
     }
 
-    /** Founds a cluster of three, each from another form of what is printed. */
+    /**
+ * Bootstraps a cluster of three, each node from a different output format.
+ */
     void found(String strategy) throws InterruptedException {
         assertThat(joinAndStart(1, strategy)).contains("-initial-cluster-state=new");
         startFromEnv(2, printed(2, strategy, "env"));
@@ -197,7 +201,9 @@ final class JoinStage implements AutoCloseable {
         }
     }
 
-    /** Waits until so many members have started and all of them vote. */
+    /**
+ * Waits until this many members have started and all are voters.
+ */
     void awaitVoters(int count) throws Exception {
         var last = new AtomicReference<List<Member>>(List.of());
         boolean reached =

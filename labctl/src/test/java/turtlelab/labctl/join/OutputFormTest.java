@@ -6,7 +6,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The four forms of what {@code labctl join} prints; always in one order, without what is empty.
+ * Tests the four output formats of {@code labctl join}: fixed order, no empty values.
  */
 class OutputFormTest {
     private static final JoinSettings SETTINGS =

@@ -45,9 +45,9 @@ class LabFileTest {
             textBlock =
                     """
                     engin: etcd                        | lab.yaml:1: unknown key 'engin'; did
-                    engine: zookeeper                  | lab.yaml:1: engine: 'zookeeper' will not do
+                    engine: zookeeper                  | lab.yaml:1: engine: 'zookeeper' is not valid
                     ports: { client: 70000, peer: 1 }  | lab.yaml:1: ports: client port 70000
-                    ports: { client: x, peer: 1 }      | lab.yaml:1: ports.client: 'x' will not do
+                    ports: { client: x, peer: 1 }      | lab.yaml:1: ports.client: 'x' is not valid
                     ports: { client: 80, peer: 80 }    | lab.yaml:1: ports: client and peer port
                     engine: { a: b }                   | lab.yaml:1: engine: use a single value
                     ports: 2379                        | lab.yaml:1: ports: use keys with values
@@ -95,7 +95,7 @@ class LabFileTest {
     @ValueSource(strings = {"nodes: many", "nodes: a, b, c", "nodes: 0", "nodes: 300"})
     void whatIsNoNumberOfNodesSaysWhatIs(String text) {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", text))
-                .hasMessageStartingWith("lab.yaml:1: nodes: '" + text.substring(7) + "' will not")
+                .hasMessageStartingWith("lab.yaml:1: nodes: '" + text.substring(7) + "' is not valid")
                 .hasMessageContaining("[a, b, c]");
     }
 

@@ -55,7 +55,7 @@ class LabSettingsTest {
             textBlock =
                     """
                     log-level: warn  | log-levl: warn  | 10: settings.log-levl: there is no flag
-                    log-level: warn  | log-level: loud | 10: settings.log-level: 'loud' makes no
+                    log-level: warn  | log-level: loud | 10: settings.log-level: 'loud' is invalid
                     log-level: warn  | log-level:      | 10: settings.log-level: no value: use debug
                     log-level: warn  | log-level: [a]  | 10: settings.log-level: write a single
                     log-level: debug | name: turtle9   | 7: nodes[1].settings.name: name is
@@ -84,7 +84,9 @@ class LabSettingsTest {
         assertThat(raised).isEqualTo(lab);
     }
 
-    /** As labctl wrote it before there were any. */
+    /**
+ * The record as labctl wrote it before settings existed.
+ */
     @Test
     void aLabThatWasRaisedWithoutAnyIsStillKnown() throws IOException {
         Files.writeString(

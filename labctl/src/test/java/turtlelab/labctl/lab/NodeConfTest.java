@@ -75,7 +75,9 @@ class NodeConfTest {
                 .containsEntry("ETCD_NAME", "turtle1");
     }
 
-    /** A folder of somebody's, say. */
+    /**
+ * For example in the name of a user's directory.
+ */
     @Test
     void valuesMayHoldWhatShellsReadOtherwise() {
         var odd = new NodeConf(Map.of("ETCD_DATA_DIR", "/home/u/5 $ \"a\\b\"/`x`"));

@@ -14,7 +14,9 @@ class ProofTest {
     private final Lesson lesson = Library.built().find("locks").orElseThrow().read();
     private final List<String> verbs = new ArrayList<>();
 
-    /** A lesson whose checks end with these codes, one after the other. */
+    /**
+ * Verifies a lesson whose checks exit with these codes, in order.
+ */
     private Optional<String> flaw(Integer... checks) {
         var codes = new ArrayDeque<>(List.of(checks));
         Function<List<String>, Workbench.Ran> labctl =

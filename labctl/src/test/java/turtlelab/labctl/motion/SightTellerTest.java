@@ -20,7 +20,9 @@ class SightTellerTest {
     private final SightTeller teller =
             new SightTeller("turtle1", new HashMap<>(Map.of("b", "turtle2")), told::add);
 
-    /** Of a node whose log ends with these entries of one term. */
+    /**
+ * Feeds a report of a node whose log ends with these entries of one term.
+ */
     private void see(long millis, Sight.Office office, long term, long first, long last) {
         var lines =
                 LongStream.rangeClosed(first, last)

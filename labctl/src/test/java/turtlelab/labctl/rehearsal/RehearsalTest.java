@@ -11,7 +11,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LocalShell;
 
-/** A rehearsal that fails only makes starts slow, so nothing else would notice. */
+/**
+ * A failed training run only slows down startup, so no other test would notice it.
+ */
 class RehearsalTest {
 
     @Test

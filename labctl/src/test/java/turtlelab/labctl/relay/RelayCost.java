@@ -13,7 +13,9 @@ import java.util.SplittableRandom;
 import turtlelab.join.base.Clock;
 import turtlelab.join.motion.LabClock;
 
-/** Round trips to an echo, directly and through a relay; {@code .ci/costs} runs it. */
+/**
+ * A benchmark of echo round trips, direct and through a relay; {@code .ci/costs} runs it.
+ */
 final class RelayCost {
     private static final int TRIPS = 20_000;
     private static final int LARGE = 64 << 10;

@@ -22,7 +22,9 @@ import turtlelab.join.base.Deadline;
 import turtlelab.join.motion.LabClock;
 import turtlelab.join.motion.Pace;
 
-/** What comes out of a relay for the frames that go in, at each pace. */
+/**
+ * Tests which frames a relay forwards at each clock speed.
+ */
 class TapTest {
     private static final Link LINK = new Link("a", "b");
     private static final byte[] MAGIC = {(byte) 0xa7, 'T', 'L', 'R', '1'};
@@ -49,7 +51,7 @@ class TapTest {
 
                     @Override
                     public void pause(Duration length) throws InterruptedException {
-                        Clock.SYSTEM.pause(length); // the porter's, who must not move the time
+                        Clock.SYSTEM.pause(length); // called by the writer thread, which must not advance the clock
                     }
                 };
         clock = LabClock.open(folder.resolve("clock"), time);
@@ -76,7 +78,9 @@ class TapTest {
         tap.close();
     }
 
-    /** In term 3, about the entry behind this one. */
+    /**
+ * A message in term 3 about the entry after this index.
+ */
     private static byte[] message(int type, long previous) {
         var frame = ByteBuffer.allocate(100).putInt(92).putInt(0).put((byte) 2).put((byte) type);
         return frame.putLong(1)

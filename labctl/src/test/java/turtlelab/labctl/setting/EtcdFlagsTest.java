@@ -14,12 +14,16 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Output;
 
-/** The real etcd knows every flag that a lab may set, and reads what we make of its value. */
+/**
+ * Tests that real etcd knows every flag that a lab may set, and accepts our converted values.
+ */
 class EtcdFlagsTest {
 
     private static final Pattern FLAG = Pattern.compile("(?m)^  --([a-z0-9-]+) ");
 
-    /** By kind, as people might write it; what fits many flags. */
+    /**
+ * Sample values of each type as users write them, chosen to fit many flags.
+ */
     private static final List<String> WRITTEN =
             List.of("2s", "16M", "true", "7", "http://[::1]:1", "info", "periodic", "basic", "zap");
 

@@ -45,13 +45,13 @@ class SettingsTest {
             delimiter = '|',
             textBlock =
                     """
-                    quota-backend-bytes       | lots    | makes no sense: use 16M, 2GiB
-                    quota-backend-bytes       | 16X     | makes no sense: use 16M
+                    quota-backend-bytes       | lots    | is invalid: use 16M, 2GiB
+                    quota-backend-bytes       | 16X     | is invalid: use 16M
                     quota-backend-bytes       | ''      | no value: use 16M
-                    quota-backend-bytes       | 99999999T | makes no sense
-                    quota-backend-bytes       | -16M    | makes no sense
+                    quota-backend-bytes       | 99999999T | is invalid
+                    quota-backend-bytes       | -16M    | is invalid
                     election-timeout          | soon    | use 500ms, 1s, or a number of milliseconds
-                    heartbeat-interval        | 0       | makes no sense
+                    heartbeat-interval        | 0       | is invalid
                     log-level                 | loud    | use debug, info, warn
                     enable-v2                 | maybe   | use true or false
                     auto-compaction-retention | 7d      | use 10m, 1h, or a number
@@ -77,12 +77,12 @@ class SettingsTest {
     @CsvSource({
         "name,                  lab.yaml",
         "listen-client-urls,    `ports:`",
-        "data-dir,              a folder of its own",
-        "initial-cluster,       who is a member",
+        "data-dir,              its own data directory",
+        "initial-cluster,       the membership",
         "initial-cluster-token, `token:`",
-        "discovery-srv,         who is a member",
-        "seeds,                 who is a member",
-        "force-new-cluster,     tear the cluster apart",
+        "discovery-srv,         the membership",
+        "seeds,                 the membership",
+        "force-new-cluster,     split the cluster",
         "cert-file,             up --tls",
     })
     void whatIsTheLabsOwnAffairIsRefusedWithTheReason(String flag, String reason) {

@@ -16,7 +16,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.roster.Roster;
 import turtlelab.labctl.render.Terminal;
 
-/** What a run of labctl left: exit code, stdout, stderr. */
+/**
+ * The result of a labctl run: exit code, stdout, stderr.
+ */
 public record Called(int exitCode, String out, String err) {
 
     /** Runs labctl in this folder, with nodes on this driver. */
@@ -30,7 +32,9 @@ public record Called(int exitCode, String out, String err) {
         return labctl(folder, driver, environment, TestLabs.surroundings(folder), words);
     }
 
-    /** Runs labctl while time passes in a way of its own. */
+    /**
+ * Runs labctl with this clock.
+ */
     public static Called labctl(Path folder, Driver driver, Clock time, String... words) {
         return labctl(folder, driver, Map.of(), TestLabs.surroundings(folder, time), words);
     }

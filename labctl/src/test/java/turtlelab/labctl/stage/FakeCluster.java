@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.Set;
 import turtlelab.drivers.api.NodeSpec;
 
-/** What fake nodes agree on. */
+/**
+ * The cluster state shared by fake nodes.
+ */
 interface FakeCluster {
 
     /** The nodes that run, by name. */
@@ -13,36 +15,56 @@ interface FakeCluster {
     /** All that have run once and were not removed, by name. */
     List<NodeSpec> members();
 
-    /** Members that the cluster was founded with, and that have never run. */
+    /**
+ * Initial members that have never run.
+ */
     List<NodeSpec> silentFounders();
 
-    /** Whether the node has no answer to who leads, this time. */
+    /**
+ * Whether the node fails to respond to this status request.
+ */
     boolean isSilent(NodeSpec node);
 
-    /** A member of this ID is none any more. */
+    /**
+ * Removes the member with this ID.
+ */
     void remove(long id);
 
-    /** Whether there is an alarm that the node's data differ from the others'. */
+    /**
+ * Whether the node has a CORRUPT alarm.
+ */
     boolean isCorrupt(NodeSpec node);
 
-    /** That alarm is over. */
+    /**
+ * Disarms that alarm.
+ */
     void disarm(long id);
 
-    /** Hosts of members that have no vote, whether they run or not. */
+    /**
+ * The hosts of learners, running or not.
+ */
     Set<String> learners();
 
-    /** Whether the node says that it is not well, this time. */
+    /**
+ * Whether the node reports itself unhealthy this time.
+ */
     boolean complains(NodeSpec node);
 
-    /** The ID of the cluster that the node takes itself to be in. */
+    /**
+ * The cluster ID that the node reports.
+ */
     String clusterId(NodeSpec node);
 
-    /** The member ID of whoever lives at a host. */
+    /**
+ * The ID of the member on this host.
+ */
     default long id(String host) {
         return 1L + Math.floorMod(host.hashCode(), 100_000);
     }
 
-    /** The member ID of the first that runs. */
+    /**
+ * The member ID of the first running node.
+ */
     default long leader() {
         return running().isEmpty() ? 0 : id(running().getFirst().local());
     }

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
 
-/** The HTTP faces of a healthy node, as far as labctl asks for them; the cluster is behind them. */
+/**
+ * A fake of the node's HTTP endpoints that labctl uses, backed by a fake cluster.
+ */
 final class FakeNode implements AutoCloseable {
 
     private static final String MEMBER =
@@ -59,7 +61,9 @@ final class FakeNode implements AutoCloseable {
         }
     }
 
-    /** One that runs and does not answer yet hangs up. */
+    /**
+ * A running node that is not ready yet closes the connection.
+ */
     private void status(HttpExchange exchange, NodeSpec node) throws IOException {
         if (cluster.isSilent(node)) {
             exchange.close();
@@ -73,14 +77,18 @@ final class FakeNode implements AutoCloseable {
         answer(exchange, 200, peerList());
     }
 
-    /** As members tell each other, before anybody leads, too. */
+    /**
+ * The member list on the peer port, which is available without a leader too.
+ */
     private String peerList() {
         return Stream.concat(cluster.members().stream(), cluster.silentFounders().stream())
                 .map(it -> line(V3_MEMBER.replace("ID", "id"), it.name(), it.local(), ""))
                 .collect(Collectors.joining(",", "[", "]"));
     }
 
-    /** The answer to the body of a request. */
+    /**
+ * Maps a request body to a response.
+ */
     private interface Reply {
         String to(String body);
     }
@@ -109,7 +117,9 @@ final class FakeNode implements AutoCloseable {
         return "{}";
     }
 
-    /** Who has run once, and learners that have not: those have told nobody a name. */
+    /**
+ * Members that have run once, and unstarted learners, which have not published a name.
+ */
     private String list(String form) {
         var members = cluster.members();
         var silent =

@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.labctl.render.Progress;
 
-/** What a user was told, such as {@code turtle1: stopping}, in order. */
+/**
+ * A reporter that records its lines in order, such as {@code turtle1: stopping}.
+ */
 public record RecordedProgress(List<String> told) implements Progress {
 
     public RecordedProgress() {

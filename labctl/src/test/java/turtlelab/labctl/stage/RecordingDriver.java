@@ -23,8 +23,7 @@ import turtlelab.drivers.exec.CommandFailed;
 import turtlelab.drivers.exec.Shell;
 
 /**
- * A driver whose nodes are fake: files and processes in memory, and an HTTP face on the node's
- * loopback address. Remembers what it was asked to do, in order.
+ * A driver with fake nodes: files and processes in memory, and an HTTP server on the node's loopback address. Records its calls in order.
  */
 public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable {
 
@@ -34,46 +33,72 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     /** Daemons of these nodes die as soon as they are launched. */
     public final Set<String> dying = ConcurrentHashMap.newKeySet();
 
-    /** Daemons of these nodes have died, and somebody else answers on their addresses. */
+    /**
+ * Daemons of these nodes have died, and another process listens on their addresses.
+ */
     public final Set<String> replaced = ConcurrentHashMap.newKeySet();
 
     /** The machines of these nodes die when their daemon is to be launched. */
     public final Set<String> lost = ConcurrentHashMap.newKeySet();
 
-    /** Daemons of these nodes do not listen to SIGTERM. */
+    /**
+ * Daemons of these nodes ignore SIGTERM.
+ */
     public final Set<String> stubborn = ConcurrentHashMap.newKeySet();
 
-    /** These nodes can have no place. */
+    /**
+ * These nodes cannot be created.
+ */
     public final Set<String> placeless = ConcurrentHashMap.newKeySet();
 
-    /** So many times these nodes say yet that they are not well. */
+    /**
+ * How many more times each node reports itself unhealthy.
+ */
     public final Map<String, Integer> complaints = new ConcurrentHashMap<>();
 
-    /** So many times these nodes have no answer yet to who leads. */
+    /**
+ * How many more status requests each node fails to respond to.
+ */
     public final Map<String, Integer> silences = new ConcurrentHashMap<>();
 
-    /** The cluster goes on without these nodes, whose daemons end when they hear that. */
+    /**
+ * These nodes were removed from the cluster; their daemons exit when they learn of it.
+ */
     public final Set<String> outcasts = ConcurrentHashMap.newKeySet();
 
-    /** These nodes were founded as a cluster of their own. */
+    /**
+ * These nodes were bootstrapped as a separate cluster.
+ */
     public final Set<String> strangers = ConcurrentHashMap.newKeySet();
 
-    /** Nodes that the cluster was founded with, whether they have ever run or not. */
+    /**
+ * The initial members, whether they have ever run or not.
+ */
     public final Set<NodeSpec> founders = ConcurrentHashMap.newKeySet();
 
-    /** How many times the nodes are still asked who leads before one does. */
+    /**
+ * The number of status requests left before a leader is elected.
+ */
     public final AtomicInteger questionsToElection = new AtomicInteger();
 
-    /** Whether nobody else can answer at a node's address. */
+    /**
+ * Whether a node has exclusive use of its address.
+ */
     public boolean keepsAddresses;
 
-    /** Hosts of members without a vote. */
+    /**
+ * The hosts of learners.
+ */
     public final Set<String> learners = ConcurrentHashMap.newKeySet();
 
-    /** Nodes whose data differ from the others', by what the cluster says. */
+    /**
+ * Nodes with a CORRUPT alarm.
+ */
     public final Set<String> corrupt = ConcurrentHashMap.newKeySet();
 
-    /** Whether somebody else has made nodes. */
+    /**
+ * Whether nodes were created outside labctl.
+ */
     public boolean findsNodes;
 
     public final Set<Capability> capabilities = EnumSet.of(Capability.KILL, Capability.PAUSE);

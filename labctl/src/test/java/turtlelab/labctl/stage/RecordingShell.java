@@ -8,7 +8,9 @@ import turtlelab.drivers.exec.Output;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.join.base.Streams;
 
-/** Understands the few commands that labctl runs on a node's machine. */
+/**
+ * A fake shell that implements the few commands that labctl runs on a node's machine.
+ */
 record RecordingShell(RecordingDriver driver) implements Shell {
 
     @Override

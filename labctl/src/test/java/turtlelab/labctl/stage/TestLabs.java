@@ -23,13 +23,17 @@ public final class TestLabs {
 
     private TestLabs() {}
 
-    /** Three turtles of etcd's kind on 127.2.NET.2 to 4. */
+    /**
+ * Three turtles with the etcd engine on 127.2.NET.2 to 4.
+ */
     public static Lab threeTurtles(int net) {
         return new Lab(
                 "local", Engine.ETCD, "etcd-cluster", "256m", Ports.STANDARD, "box", nodes(net, 3));
     }
 
-    /** So many turtles, on loopback addresses of this net. */
+    /**
+ * This many turtles, on loopback addresses of this net.
+ */
     public static List<NodeSpec> nodes(int net, int count) {
         return IntStream.rangeClosed(1, count)
                 .mapToObj(
@@ -41,7 +45,9 @@ public final class TestLabs {
                 .toList();
     }
 
-    /** Writes the lab.yaml of so many turtles, for runs of labctl in this folder. */
+    /**
+ * Writes a lab.yaml with this many turtles, for runs of labctl in this folder.
+ */
     public static void writeFile(Path folder, int net, int count) throws IOException {
         var text = new StringBuilder("driver: recording%nengine: etcd%nnodes:%n".formatted());
         for (var node : nodes(net, count)) {
@@ -52,18 +58,24 @@ public final class TestLabs {
         Files.writeString(folder.resolve("lab.yaml"), text);
     }
 
-    /** A lab on a recording driver, in hand-moved time, with its files in this folder. */
+    /**
+ * A lab with a recording driver and a manual clock, with its files in this folder.
+ */
     public static LiveLab live(Lab lab, RecordingDriver driver, Path folder) {
         var state = new LabFolder(folder.resolve(".lab"));
         return new LiveLab(lab, state, driver, surroundings(folder));
     }
 
-    /** An etcd that is there (and never runs), and time that nobody waits for. */
+    /**
+ * An environment with a placeholder etcd, which never runs, and a clock that never blocks.
+ */
     public static LiveLab.Surroundings surroundings(Path folder) {
         return surroundings(folder, new HandClock());
     }
 
-    /** An etcd that is there (and never runs), in such a time. */
+    /**
+ * An environment with a placeholder etcd, which never runs, and this clock.
+ */
     public static LiveLab.Surroundings surroundings(Path folder, Clock time) {
         try {
             var bin = Files.createDirectories(folder.resolve("bin"));

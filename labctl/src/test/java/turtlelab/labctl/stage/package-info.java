@@ -1,2 +1,4 @@
-/** What tests of several packages play with: a recording driver, fake nodes, captured streams. */
+/**
+ * Shared test fixtures: a recording driver, fake nodes, captured streams.
+ */
 package turtlelab.labctl.stage;

@@ -85,8 +85,8 @@ class LabHandsTest {
     void aRemovedTurtleIsNotPromisedToComeBack() {
         journal.tell(new Event.Members(List.of(new Event.Member("at1", "t1", false, true))));
 
-        assertThat(whatIf(Verb.START, "t2").sentence()).contains("no member", "labctl replace t2");
-        assertThat(whatIf(Verb.START, "t1").sentence()).contains("comes back");
+        assertThat(whatIf(Verb.START, "t2").sentence()).contains("not a member", "labctl replace t2");
+        assertThat(whatIf(Verb.START, "t1").sentence()).contains("rejoins");
     }
 
     @Test

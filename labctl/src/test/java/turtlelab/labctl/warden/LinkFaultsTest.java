@@ -29,8 +29,7 @@ import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.render.Progress;
 
 /**
- * What each fault of links really does to bytes. Times are held against lower bounds only, which a
- * busy machine cannot break.
+ * Tests the real effect of each link fault on traffic. Times are checked against lower bounds only, which a busy machine cannot violate.
  */
 class LinkFaultsTest {
 
@@ -41,7 +40,9 @@ class LinkFaultsTest {
         }
     }
 
-    /** Cuts and losses are the firewall's here, where nft is installed. */
+    /**
+ * Here the firewall implements cuts and packet loss, if nft is installed.
+ */
     @Nested
     class AmongNamespaces extends Effects {
         AmongNamespaces() {

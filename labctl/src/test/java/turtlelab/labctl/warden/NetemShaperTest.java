@@ -10,7 +10,9 @@ import turtlelab.labctl.relay.Link;
 import turtlelab.labctl.relay.Weather;
 import turtlelab.labctl.stage.TestLabs;
 
-/** The rules; {@code .ci/vm} gives them to a real kernel. */
+/**
+ * Tests the generated rules; {@code .ci/vm} applies them to a real kernel.
+ */
 class NetemShaperTest {
 
     private static final Lab LAB = TestLabs.threeTurtles(144);

@@ -12,8 +12,7 @@ import java.nio.file.Path;
 import turtlelab.labctl.lab.Ports;
 
 /**
- * Stands in for a daemon. Told "HOST NAME" at its client port, it sends what follows to that host's
- * peer port, where the other probe writes it into a file of that name.
+ * A stub node. After "HOST NAME" on its client port, it forwards the remaining bytes to that host's peer port, where the other probe writes them to a file of that name.
  */
 final class Probe {
     private Probe() {}
@@ -60,7 +59,7 @@ final class Probe {
     private static void serve(Socket caller, Service service) {
         try (caller) {
             service.serve(new DataInputStream(caller.getInputStream()));
-        } catch (IOException _) { // as faults have it
+        } catch (IOException _) { // expected under faults
             return;
         }
     }

@@ -26,7 +26,9 @@ import turtlelab.labctl.lab.action.Down;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.stage.TestLabs;
 
-/** Three {@link Probe}s on a real driver, with a real warden. */
+/**
+ * A lab of three {@link Probe}s on a real driver, with a real fault daemon.
+ */
 final class ProbedLab implements AutoCloseable {
 
     private static final Duration LIMIT = Duration.ofSeconds(40);
@@ -36,7 +38,9 @@ final class ProbedLab implements AutoCloseable {
 
     /** A connection from one probe to another. */
     record Wire(Socket start, Path end) {
-        /** Returns what tells whether they have arrived. */
+        /**
+ * Sends bytes; the result reports whether they have arrived.
+ */
         BooleanSupplier send(int bytes) throws IOException {
             long expected = end.toFile().length() + bytes;
             start.getOutputStream().write(new byte[bytes]);

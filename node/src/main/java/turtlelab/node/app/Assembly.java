@@ -51,7 +51,9 @@ import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
 import turtlelab.node.watch.Watches;
 
-/** Builds the parts of a node as its configuration wants them; {@link Node} puts them together. */
+/**
+ * A factory that builds a node's components from its configuration; {@link Node} wires them.
+ */
 record Assembly(
         NodeConfig config,
         Time time,
@@ -67,8 +69,8 @@ record Assembly(
     private static final int MOST_KEPT_ENTRIES = 5_000;
 
     /**
-     * Reads certificates and keys: what is wrong with them is told before the data dir is touched.
-     */
+ * Loads certificates and keys, so that errors are reported before the data dir is touched.
+ */
     static Assembly of(NodeConfig config, Time time, Ending ending) throws IOException {
         var security =
                 config.security()
@@ -225,7 +227,9 @@ record Assembly(
         return v2;
     }
 
-    /** Adds to the page of figures what the client port does not know. */
+    /**
+ * Registers the metrics that the client port cannot provide.
+ */
     void figures(LocalReplica replica, LogFigures log, AppendTraffic traffic) {
         var quota = config.behaviour().upkeep().quotaBytes();
         var page = new Page(registry);
@@ -244,9 +248,7 @@ record Assembly(
         var wanted = config.behaviour().limits().maxRequestBytes();
         if (wanted > limits.maxRequestBytes()) {
             LOG.warn(
-                    "--max-request-bytes={} is more than this member's heap has room for: it takes"
-                            + " requests of up to {} bytes; give it a larger heap (TURTLED_HEAP),"
-                            + " which helps up to {}",
+                    "--max-request-bytes={} is too large for this member's heap: it accepts requests of up to {} bytes; give it a larger heap (TURTLED_HEAP), which helps up to {}",
                     wanted,
                     limits.maxRequestBytes(),
                     ReplicaSettings.LONGEST_ENTRY);
@@ -275,7 +277,9 @@ record Assembly(
                 settings, served, config.behaviour().enableV2() ? v2 : Addition.NONE, time);
     }
 
-    /** A request that is larger than all of them together may be is never let in. */
+    /**
+ * Caps the size of one request at the memory budget for all requests together.
+ */
     private RequestLimits requestLimits() {
         var limits = config.behaviour().limits();
         int most = ReplicaSettings.mostCommandBytes();
@@ -283,7 +287,9 @@ record Assembly(
                 .withMaxStreams(limits.maxStreams());
     }
 
-    /** Only hosts of an automatic cluster have the duty. */
+    /**
+ * Starts the reconciler, but only on hosts of an automatic cluster.
+ */
     AutoCloseable nominator(LocalReplica replica) {
         var host = config.host();
         if (host.isEmpty()) {

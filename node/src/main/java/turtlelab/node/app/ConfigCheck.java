@@ -8,7 +8,7 @@ import turtlelab.node.app.flags.Settings;
 import turtlelab.node.base.HttpUrl;
 
 /**
- * etcd's checks of flags that do not go together, in its order and words, and a few of ours behind.
+ * A validator with etcd's checks for conflicting flags, in its order and wording, then our own.
  */
 final class ConfigCheck {
     private static final int MAX_ELECTION_MILLIS = 50_000;
@@ -102,7 +102,7 @@ final class ConfigCheck {
     }
 
     private static void clientUrlsAdvertised(Settings settings) throws ConfigFailure {
-        // A file of etcd's may leave the default; on every address that would be a guess.
+        // An etcd config file may omit it, but with a wildcard listener the default would be a guess.
         boolean hasDefault =
                 settings.isFromConfigFile()
                         && settings.urls("listen-client-urls").urls().stream()
@@ -145,7 +145,9 @@ final class ConfigCheck {
         }
     }
 
-    /** etcd guesses an address of the machine here; a wrong guess is worse than a question. */
+    /**
+ * etcd guesses one of the machine's addresses here; an error is better than a wrong guess.
+ */
     private static void peerUrlsAdvertised(Settings settings) throws ConfigFailure {
         var wild = settings.urls("listen-peer-urls").urls().stream().filter(HttpUrl::wildcard);
         var url = wild.findFirst();
@@ -158,7 +160,9 @@ final class ConfigCheck {
         }
     }
 
-    /** A client that learns of no URL, or would have to guess one, reaches nobody. */
+    /**
+ * With a wildcard listener and no advertised URL, clients cannot find this member.
+ */
     private static void wildcardClientAdvertised(Settings settings) throws ConfigFailure {
         var wild = settings.urls("listen-client-urls").urls().stream().filter(HttpUrl::wildcard);
         var url = wild.findFirst();

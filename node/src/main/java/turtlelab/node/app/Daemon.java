@@ -10,7 +10,9 @@ import turtlelab.node.app.supervisor.Supervisor;
 import turtlelab.node.base.DiskTrouble;
 import turtlelab.node.lab.LabSwitch;
 
-/** The life of the process around a node: start, wait, and leave in good order when told to. */
+/**
+ * The process lifecycle of a node: start, wait, and shut down gracefully on a signal.
+ */
 final class Daemon {
     private static final Logger LOG = LoggerFactory.getLogger(Daemon.class);
     private static final Duration LEAVE = Duration.ofMillis(1900);
@@ -18,7 +20,9 @@ final class Daemon {
 
     private Daemon() {}
 
-    /** Runs a node until it ends; the exit code. */
+    /**
+ * Runs a node until it stops; returns the exit code.
+ */
     static int run(NodeConfig config, List<String> warnings) {
         warnings.forEach(LOG::warn);
         announce(config);
@@ -38,16 +42,18 @@ final class Daemon {
         }
         var supervisor = Supervisor.in(System.getenv());
         Runtime.getRuntime()
-                .addShutdownHook(new Thread(() -> leave(node, supervisor, data), "leaving"));
+                .addShutdownHook(new Thread(() -> leave(node, supervisor, data), "shutdown-hook"));
         supervisor.ready("serving clients on " + config.urls().listenClient());
         switch (node.end().join()) {
             case FAILED -> Runtime.getRuntime().halt(FAILED);
-            case REMOVED -> LOG.info("leaving");
+            case REMOVED -> LOG.info("exiting");
         }
         return FAILED;
     }
 
-    /** Where it happened in the program is told only when that may be the reason. */
+    /**
+ * Logs the stack trace only when a bug may be the cause.
+ */
     private static void tell(String what, Exception failure, Path data) {
         var trouble = DiskTrouble.in(failure, data);
         if (trouble.isPresent()) {
@@ -56,7 +62,7 @@ final class Daemon {
         } else if (failure instanceof IOException) {
             LOG.error("{}", failure.getMessage());
         } else {
-            LOG.error("{}, by a bug or a broken machine", what, failure);
+            LOG.error("{}: internal error or machine failure", what, failure);
         }
     }
 
@@ -77,8 +83,8 @@ final class Daemon {
     }
 
     /**
-     * SIGTERM: leadership goes first, then everything closes; a hanging disk does not hold us up.
-     */
+ * SIGTERM: transfers leadership, then closes everything; a hanging disk cannot block the exit.
+ */
     private static void leave(Node node, Supervisor supervisor, Path data) {
         supervisor.stopping();
         var closing =
@@ -87,7 +93,7 @@ final class Daemon {
         try {
             if (!closing.join(LEAVE)) {
                 LOG.warn(
-                        "closing takes too long; what was acknowledged is on disk, so leaving now");
+                        "shutdown timed out; acknowledged writes are on disk, so exiting now");
                 Runtime.getRuntime().halt(FAILED);
             }
         } catch (InterruptedException _) {
@@ -98,9 +104,9 @@ final class Daemon {
     private static void close(Node node, Path data) {
         try {
             node.close();
-            LOG.info("left in good order");
+            LOG.info("stopped gracefully");
         } catch (Exception e) {
-            tell("closing failed", e, data);
+            tell("shutdown failed", e, data);
         }
     }
 }

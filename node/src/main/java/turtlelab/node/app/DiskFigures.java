@@ -4,7 +4,9 @@ import turtlelab.node.consensus.log.LogFigures;
 import turtlelab.node.http.figures.Page;
 import turtlelab.node.replica.LocalReplica;
 
-/** What only the inside of a node knows: its disk, and what was slow. */
+/**
+ * The node's internal metrics: disk activity and slow operations.
+ */
 record DiskFigures(LocalReplica replica, LogFigures log, long quotaBytes) {
     void addTo(Page page) {
         log(page);
@@ -56,7 +58,9 @@ record DiskFigures(LocalReplica replica, LogFigures log, long quotaBytes) {
                 upkeep.kvHashes());
     }
 
-    /** Of etcd's two files of a snapshot the state's own stands for the one without the keys. */
+    /**
+ * Of etcd's two snapshot files, the one without keys is represented by the state file's syncs.
+ */
     private void images(Page page) {
         var images = replica.metrics().applying().images();
         page.durations(

@@ -11,8 +11,7 @@ import turtlelab.node.base.work.OncePerMinute;
 import turtlelab.node.consensus.FatalHandler;
 
 /**
- * Why a node comes to its end without being asked to. The first reason counts, and is told before
- * anybody acts on it: who ends the process does not wait for the log. Any thread.
+ * A holder for the reason why a node must stop on its own. The first reason wins, and is logged before it is published, since the process exit does not wait for the log. Thread-safe.
  */
 public final class Ending implements FatalHandler {
     private static final Logger LOG = LoggerFactory.getLogger(Ending.class);
@@ -22,13 +21,17 @@ public final class Ending implements FatalHandler {
     private final AtomicBoolean known = new AtomicBoolean();
     private final CompletableFuture<Reason> reason = new CompletableFuture<>();
 
-    /** Of a node with its files in a folder. */
+    /**
+ * Creates one for a node with this data directory.
+ */
     public Ending(Path folder, Time time) {
         this.folder = folder;
         this.throttle = new OncePerMinute(time);
     }
 
-    /** Why. */
+    /**
+ * The reason for the shutdown.
+ */
     public enum Reason {
         /** The cluster has removed this member. */
         REMOVED,
@@ -36,7 +39,9 @@ public final class Ending implements FatalHandler {
         FAILED
     }
 
-    /** Completes when the node has to end. */
+    /**
+ * Completes when the node must stop.
+ */
     public CompletableFuture<Reason> reason() {
         return reason.copy();
     }
@@ -52,7 +57,7 @@ public final class Ending implements FatalHandler {
                             },
                             () ->
                                     LOG.error(
-                                            "this node must stop, since it cannot go on safely: {}",
+                                            "this node must stop, since it cannot continue safely: {}",
                                             what,
                                             cause));
             reason.complete(Reason.FAILED);

@@ -14,14 +14,15 @@ import turtlelab.node.consensus.raft.RaftLimits;
 import turtlelab.node.discovery.Identity;
 import turtlelab.node.lab.Disk;
 
-/** The log of this node; that of a founder begins with the first members. */
+/**
+ * The opener of this node's WAL; an initial member's WAL begins with the initial membership.
+ */
 record FoundedLog(Path directory, Disk disk) {
 
     /**
-     * Opens the log, and writes its beginning if this node is a founder that never got so far.
-     *
-     * @param figures what is done to the disk from now on is noted there
-     */
+ * Opens the WAL, writing the bootstrap entries if this initial member has not done so yet.
+ * @param figures records the disk activity from now on
+ */
     Wal open(Identity identity, AppliedState state, LogFigures figures) throws IOException {
         if (identity.founder() && state.position().equals(LogPosition.ORIGIN)) {
             try (var log = wal(LogFigures.ofNobody())) {
@@ -33,7 +34,9 @@ record FoundedLog(Path directory, Disk disk) {
         return wal(figures);
     }
 
-    /** Makes this member the only one, now and for ever. */
+    /**
+ * Permanently removes all other members, as {@code --force-new-cluster} requires.
+ */
     void force(Identity identity, AppliedState state) throws IOException {
         try (var log = wal(LogFigures.ofNobody())) {
             ForcedCluster.force(log, state, identity.member());

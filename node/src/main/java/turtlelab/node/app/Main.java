@@ -15,7 +15,9 @@ import turtlelab.node.app.join.ElasticEnvironment;
 import turtlelab.node.app.snapshot.SnapshotCommand;
 import turtlelab.node.lab.LabSwitch;
 
-/** {@code turtled}: reads what it is told and runs the node, or says why it cannot. */
+/**
+ * The entry point of {@code turtled}: parses the configuration, then runs the node or fails.
+ */
 public final class Main {
     private static final String LOG_LEVEL = "org.slf4j.simpleLogger.log.turtlelab";
 
@@ -28,7 +30,9 @@ public final class Main {
         System.exit(run(List.of(args)));
     }
 
-    /** Runs the program that these words ask for to its end; the exit code. */
+    /**
+ * Runs the command given by these arguments; returns the exit code.
+ */
     static int run(List<String> words) {
         if (!words.isEmpty() && words.getFirst().equals("snapshot")) {
             return new SnapshotCommand(System.out, System.err).run(words.subList(1, words.size()));
@@ -71,7 +75,9 @@ public final class Main {
         }
     }
 
-    /** {@code version} and {@code help} are no words of etcd's, but many programs know them. */
+    /**
+ * Accepts {@code version} and {@code help} as commands, as many programs do but etcd does not.
+ */
     private static List<String> asFlags(List<String> words) {
         return words.equals(List.of("version")) || words.equals(List.of("help"))
                 ? List.of("--" + words.getFirst())

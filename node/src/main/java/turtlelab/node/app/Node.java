@@ -20,13 +20,14 @@ import turtlelab.node.member.Publisher;
 import turtlelab.node.peer.http.PeerRoutes;
 import turtlelab.node.replica.Replica;
 
-/** A running node: everything it is made of, opened in order and closed in reverse. */
+/**
+ * A running node: all its components, opened in order and closed in reverse.
+ */
 public final class Node implements AutoCloseable {
     private static final Duration HANDOVER = Duration.ofMillis(700);
 
     static {
-        // Netty would tell Java's flight recorder of each buffer: to set that up is an eighth of a
-        // start's work.
+        // Netty would report each buffer to Java Flight Recorder, whose setup is an eighth of the startup work.
         System.getProperties().putIfAbsent("io.netty.jfr.enabled", "false");
     }
 
@@ -45,12 +46,10 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Starts a node; on return its ports are open, whether or not there is a leader yet.
-     *
-     * @throws StartFailure when it may not start as it was told to
-     * @throws IOException when a port, a file or the data dir cannot be used; the message says
-     *     which
-     */
+ * Starts a node; on return its ports are open, whether or not there is a leader yet.
+ * @throws StartFailure when it must not start with this configuration
+ * @throws IOException when a port, a file or the data dir cannot be used; the message says which
+ */
     public static Node start(NodeConfig config, Time time) throws Exception {
         return start(config, time, Disk.PLAIN);
     }
@@ -87,7 +86,7 @@ public final class Node implements AutoCloseable {
             var watches = opening.add(build.watches(replica));
             var v2 = build.v2(replica, members, switchboard.traffic());
             build.figures(replica, figures, switchboard.traffic());
-            // A taken port is told before all else.
+            // Report a port in use before anything else starts.
             var port = opening.add(build.clientPort(replica, members, lessor, watches, v2));
             opening.add(v2);
             engine.start();
@@ -113,7 +112,9 @@ public final class Node implements AutoCloseable {
         }
     }
 
-    /** Completes when this node has to end without being asked to. */
+    /**
+ * Completes when this node must stop on its own.
+ */
     public CompletableFuture<Ending.Reason> end() {
         return ending.reason();
     }
@@ -122,7 +123,9 @@ public final class Node implements AutoCloseable {
         return replica;
     }
 
-    /** What this node shows to its lab. */
+    /**
+ * The inspector through which a lab observes this node.
+ */
     Lens lens() {
         return lens;
     }
@@ -132,8 +135,8 @@ public final class Node implements AutoCloseable {
     }
 
     /**
-     * Refuses new work, hands leadership over, finishes and syncs what was taken in, and leaves.
-     */
+ * Rejects new work, transfers leadership, finishes and syncs accepted work, and stops.
+ */
     @Override
     public void close() throws Exception {
         opened.close();

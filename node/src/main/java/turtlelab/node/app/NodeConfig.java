@@ -17,7 +17,9 @@ import turtlelab.node.discovery.Finding;
 import turtlelab.node.grpc.PingRules;
 import turtlelab.node.http.AccessRules;
 
-/** Everything a node is told at start, read and checked. */
+/**
+ * A node's complete startup configuration, parsed and validated.
+ */
 public record NodeConfig(
         BootstrapFlags bootstrap,
         Finding finding,
@@ -30,13 +32,14 @@ public record NodeConfig(
     private static final Duration SHORTEST_NOTICES = Duration.ofMillis(100);
     private static final long USUAL_SNAPSHOT_COUNT = 100_000;
 
-    /** Where durable things live, and whether the node waits until they are on the disk. */
+    /**
+ * The data and WAL directories, and whether writes to them are synced.
+ */
     public record Directories(Path data, Path wal, boolean synced) {}
 
     /**
-     * Where to listen, and what to tell clients; peer URLs told to members are {@link
-     * BootstrapFlags}'.
-     */
+ * The listen and advertised client URLs; advertised peer URLs are in {@link BootstrapFlags}.
+ */
     public record Urls(
             UrlSet listenPeer, UrlSet listenClient, UrlSet advertiseClient, UrlSet listenMetrics) {}
 
@@ -51,16 +54,16 @@ public record NodeConfig(
             boolean forceNewCluster) {}
 
     /**
-     * The pace of consensus.
-     *
-     * @param snapshotCount log entries kept for slow followers; who needs older ones gets a
-     *     snapshot
-     * @param progressNotices between two of them to watches that want to hear that nothing happens
-     */
+ * The timing of consensus.
+ * @param snapshotCount log entries kept for slow followers; one that needs older entries gets a snapshot
+ * @param progressNotices the interval between progress notifications to idle watches
+ */
     public record Timing(
             Duration heartbeat, Duration election, long snapshotCount, Duration progressNotices) {}
 
-    /** What a single request may hold, how many a connection, and how often clients may ping. */
+    /**
+ * The limits on request size, streams per connection, and client ping rate.
+ */
     public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, PingRules pings) {}
 
     public String name() {
@@ -68,10 +71,9 @@ public record NodeConfig(
     }
 
     /**
-     * Reads the configuration out of the settings.
-     *
-     * @throws ConfigFailure when etcd would refuse it, in etcd's words
-     */
+ * Builds the configuration from the settings.
+ * @throws ConfigFailure when etcd would reject it, with etcd's message
+ */
     public static NodeConfig of(Settings given) throws ConfigFailure {
         try {
             return read(given);
@@ -104,21 +106,24 @@ public record NodeConfig(
                 host);
     }
 
-    /** The same, founded or joined as the host wants it. */
+    /**
+ * A copy with the bootstrap flags that an auto-cluster host has chosen.
+ */
     public NodeConfig with(BootstrapFlags other) {
         return new NodeConfig(other, finding, directories, urls, behaviour, security, host);
     }
 
-    /** At a discovery service its URL is what sets clusters apart. */
+    /**
+ * With a discovery service, its URL serves as the cluster token.
+ */
     private static String token(Settings settings) {
         var service = settings.text("discovery").replaceAll("/+$", "");
         return service.isEmpty() ? settings.text("initial-cluster-token") : service;
     }
 
     /**
-     * Without a list of his own, a node with a name of its own is the only first member, as in
-     * etcd; and one that looks for the others begins with itself.
-     */
+ * As in etcd, a named node without {@code --initial-cluster} is the only initial member. A node that uses discovery also starts with a list of just itself.
+ */
     private static String initialCluster(Settings settings, Finding finding) {
         var name = settings.text("name");
         boolean looks = !(finding instanceof Finding.Listed);

@@ -20,7 +20,9 @@ import turtlelab.node.discovery.elastic.ElasticFounders;
 import turtlelab.node.discovery.srv.SrvFounders;
 import turtlelab.node.discovery.url.ServiceFounders;
 
-/** Finds out who this node is, and has it on disk before anything else happens. */
+/**
+ * A resolver that determines this node's identity and persists it before anything else.
+ */
 final class Registration {
     private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
 
@@ -47,7 +49,7 @@ final class Registration {
                                 + " --initial-advertise-peer-urls are ignored)");
                 yield identity;
             }
-            case BootstrapDecision.Found(var identity) -> noted(data, identity, "founding");
+            case BootstrapDecision.Found(var identity) -> noted(data, identity, "bootstrapping");
             case BootstrapDecision.Join(var identity) -> noted(data, identity, "joining");
             case BootstrapDecision.Refused(var reason) -> throw new StartFailure(reason);
         };
@@ -63,7 +65,9 @@ final class Registration {
         }
     }
 
-    /** The flags with whatever the node had to look for in them. */
+    /**
+ * The bootstrap flags, completed with the results of discovery.
+ */
     private static BootstrapFlags found(NodeConfig config, Optional<Identity> stored)
             throws StartFailure, InterruptedException {
         return switch (config.finding()) {
@@ -102,7 +106,7 @@ final class Registration {
                                             .find(flags);
                     case Finding.InDns inDns -> SrvFounders.of(inDns).find(flags);
                     case Finding.AtSeeds _ ->
-                            new Founders.Refused("no running cluster behind the seeds");
+                            new Founders.Refused("no running cluster found at the seeds");
                 };
         return switch (founders) {
             case Founders.Known(var known) -> known;
@@ -120,7 +124,7 @@ final class Registration {
                             config.directories().wal());
             case Finding.InDns(var question, var _) ->
                     LOG.warn(
-                            "SRV records of {} are not asked: this member has started before",
+                            "SRV records of {} are ignored: this member has started before",
                             question.domain());
         }
     }

@@ -15,24 +15,21 @@ import turtlelab.node.app.practice.TlsPractice;
 import turtlelab.node.app.supervisor.Supervisor;
 
 /**
- * Runs a cluster of three nodes for some seconds, in a folder that is removed again, and has it
- * asked through each door: the classes that the JVM loads for it go into the AOT cache that the
- * launcher hands to every later start. Only speed depends on it.
- *
- * <p>A start opens none of the program's jars as long as all its classes are in the cache, so what
- * a start does is played from its first word on.
+ * The training run that starts three nodes for a few seconds in a temporary folder and sends requests over each protocol. The classes it loads go into the AOT cache that the launcher passes to every later start. Only speed depends on it. <p>Startup opens none of the program's jars as long as all its classes are in the cache, so the run covers the whole startup, from argument parsing on.
  */
 public final class Rehearsal {
     private Rehearsal() {}
 
-    /** Ends the JVM: with 0 when the rehearsal went well, with 1 when it did not. */
+    /**
+ * Exits the JVM, with status 0 if the training succeeded and 1 if not.
+ */
     public static void main(String[] args) {
-        int exit = 1; // The daemon goes on until it is told, and somebody waits for this to end.
+        int exit = 1; // The daemon would run until signalled, and the caller is waiting for this process to exit.
         try {
             rehearse();
             exit = 0;
         } catch (Exception e) {
-            LoggerFactory.getLogger(Rehearsal.class).error("the rehearsal went wrong", e);
+            LoggerFactory.getLogger(Rehearsal.class).error("AOT training failed", e);
         } finally {
             System.exit(exit);
         }
@@ -43,7 +40,7 @@ public final class Rehearsal {
         try {
             var ports = RehearsedNodes.freePorts();
             play(folder, ports, Part.EACH);
-            play(folder, ports, Part.HEALTH); // reading what is there is practised, too
+            play(folder, ports, Part.HEALTH); // also trains recovery from existing data
             playAsDaemon(folder.resolve("daemon"), ports);
         } finally {
             remove(folder);
@@ -57,7 +54,9 @@ public final class Rehearsal {
         }
     }
 
-    /** The whole program, alone; systemd, which is not there, is told of it. */
+    /**
+ * Runs the whole program as a single node, and notifies a nonexistent systemd socket.
+ */
     private static void playAsDaemon(Path folder, List<InetSocketAddress> ports) throws Exception {
         var client = "http://localhost:" + ports.getFirst().getPort(); // a name, to be looked up
         var peer = "http://127.0.0.1:" + ports.getLast().getPort();

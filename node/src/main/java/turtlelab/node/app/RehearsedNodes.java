@@ -20,7 +20,9 @@ import turtlelab.node.lab.LabSwitch;
 
 /** A cluster of three in this JVM, on ports of the loopback interface. */
 final class RehearsedNodes implements AutoCloseable {
-    /** For each node one for clients and one for members. */
+    /**
+ * A client port and a peer port for each node.
+ */
     static final int PORTS = 6;
 
     private final List<InetSocketAddress> clients;
@@ -32,11 +34,10 @@ final class RehearsedNodes implements AutoCloseable {
     }
 
     /**
-     * Starts the nodes; on return their ports are open.
-     *
-     * @param folder for their data; they go on with what is there
-     * @param ports as many as {@link #PORTS}
-     */
+ * Starts the nodes; on return their ports are open.
+ * @param folder for their data; existing data is reused
+ * @param ports as many as {@link #PORTS}
+ */
     static RehearsedNodes start(Path folder, List<InetSocketAddress> ports) throws Exception {
         int count = ports.size() / 2;
         var peers = ports.subList(count, 2 * count);
@@ -86,7 +87,9 @@ final class RehearsedNodes implements AutoCloseable {
         return "http://127.0.0.1:" + address.getPort();
     }
 
-    /** Free ports for the nodes; all held until all are found, so that none comes twice. */
+    /**
+ * Finds free ports; holds each until all are found, to avoid duplicates.
+ */
     static List<InetSocketAddress> freePorts() throws IOException {
         var sockets = new ArrayList<ServerSocket>();
         try {

@@ -3,7 +3,9 @@ package turtlelab.node.app;
 import turtlelab.node.http.Vitals;
 import turtlelab.node.replica.LocalReplica;
 
-/** The replica's counters in the form that {@code /metrics} asks for. */
+/**
+ * An adapter that exposes the replica's counters to {@code /metrics}.
+ */
 record ReplicaVitals(LocalReplica replica) implements Vitals {
     @Override
     public long leaderChanges() {

@@ -1,7 +1,7 @@
 package turtlelab.node.app;
 
 /**
- * The node cannot start, and a person can do something about it: the message says what is wrong.
+ * A startup failure that the operator can fix; the message says what is wrong.
  */
 public final class StartFailure extends Exception {
     private static final long serialVersionUID = 1;

@@ -11,8 +11,7 @@ import turtlelab.node.peer.PeerListener;
 import turtlelab.node.peer.traffic.AppendTraffic;
 
 /**
- * Connects the peer port with the engine, which each need the other to be there first. What comes
- * in before the engine is there is lost, as messages may be.
+ * A late binding between the peer transport and the Raft engine, which depend on each other. Messages that arrive before the engine exists are dropped, which Raft tolerates.
  */
 final class Switchboard implements PeerListener {
     private final FatalHandler ending;
@@ -26,7 +25,9 @@ final class Switchboard implements PeerListener {
         this.traffic = traffic;
     }
 
-    /** What passes here, counted. */
+    /**
+ * The statistics of the messages that pass through here.
+ */
     AppendTraffic traffic() {
         return traffic;
     }

@@ -2,16 +2,22 @@ package turtlelab.node.app;
 
 import java.util.Locale;
 
-/** What this program is: etcd's four lines, which tools parse, and ours behind. */
+/**
+ * The version output: etcd's four lines, which tools parse, followed by turtled's.
+ */
 final class Version {
     static final String ETCD = "3.4.23";
 
-    /** Of classes that are in no jar yet. */
+    /**
+ * The version when running outside a jar.
+ */
     private static final String UNPACKED = "development";
 
     private Version() {}
 
-    /** Our own version, as its jar says it. */
+    /**
+ * The turtled version from the jar's manifest.
+ */
     static String own() {
         var version = Version.class.getPackage().getImplementationVersion();
         return version == null ? UNPACKED : version;

@@ -16,8 +16,7 @@ import turtlelab.node.peer.PeerStatus;
 import turtlelab.node.replica.Replica;
 
 /**
- * Says who leads whenever that changes and, while nobody does, who is missing: after a few seconds,
- * then rarer each time. Has a thread of its own, named {@code waiting-log}.
+ * A logger of leader changes and, while there is no leader, of unreachable members: after a few seconds, then with backoff. Runs on its own thread, {@code leader-status-log}.
  */
 final class WaitingLog {
     private static final Logger LOG = LoggerFactory.getLogger(WaitingLog.class);
@@ -37,7 +36,7 @@ final class WaitingLog {
     }
 
     static Duty start(Replica replica, PeerNetwork network) {
-        return Duty.start("waiting-log", new WaitingLog(replica, network)::run);
+        return Duty.start("leader-status-log", new WaitingLog(replica, network)::run);
     }
 
     private void run(Duty duty) throws InterruptedException {
@@ -84,7 +83,7 @@ final class WaitingLog {
         missing.removeIf(PeerStatus::active);
         var voters = status.membership().voters().size();
         if (voters == 0) {
-            return "not yet a member: waiting for the leader of the cluster to call";
+            return "not yet a member: waiting for the leader of the cluster to connect";
         }
         return "no leader yet: %d of %d members reachable, %d needed; missing: %s"
                 .formatted(
@@ -92,7 +91,7 @@ final class WaitingLog {
                         1 + peers.size(),
                         Voters.quorum(voters),
                         missing.isEmpty()
-                                ? "nobody"
+                                ? "none"
                                 : missing.stream()
                                         .map(WaitingLog::text)
                                         .collect(Collectors.joining(", ")));

@@ -1,4 +1,6 @@
-/** Start-up: flags to a record, wiring by constructor, closing in reverse. */
+/**
+ * Startup and shutdown: parses flags, wires components by constructor, closes them in reverse.
+ */
 @NullMarked
 package turtlelab.node.app;
 

@@ -5,17 +5,25 @@ import java.util.Base64;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Who a request says it comes from. */
+/**
+ * The credentials that a request presents.
+ */
 public sealed interface Caller {
-    /** It does not say. */
+    /**
+ * No credentials.
+ */
     record Nobody() implements Caller {}
 
     record Named(String user, String password) implements Caller {}
 
-    /** Its certificate says it. */
+    /**
+ * A user named by the client certificate.
+ */
     record Certified(String user) implements Caller {}
 
-    /** What it says cannot be understood. */
+    /**
+ * Credentials that cannot be parsed.
+ */
     record Garbled() implements Caller {}
 
     /**

@@ -3,8 +3,7 @@ package turtlelab.node.auth;
 import java.util.Optional;
 
 /**
- * How users prove who they are.
- *
- * @param tokens empty where nobody can log in, and users come by certificate only
+ * The means of authenticating users.
+ * @param tokens empty if login is disabled, and users authenticate only by certificate
  */
 public record Logins(Passwords passwords, Optional<Tokens> tokens) {}

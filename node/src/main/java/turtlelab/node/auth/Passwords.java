@@ -11,9 +11,7 @@ import java.util.concurrent.Semaphore;
 import org.bouncycastle.crypto.generators.OpenBSDBCrypt;
 
 /**
- * Hashes passwords by bcrypt, as etcd does, and checks them. A hash takes a tenth of a second on
- * purpose; so what was right a moment ago is remembered (as a digest with a secret of this
- * process), and only a few are computed at a time. Any thread, but never the apply thread.
+ * A bcrypt hasher and verifier, as in etcd. A hash deliberately takes a tenth of a second, so recent matches are cached (as a digest with a per-process secret), and only a few are computed at a time. Thread-safe, but never call it on the apply thread.
  */
 public final class Passwords {
     /** As in etcd. */
@@ -38,7 +36,9 @@ public final class Passwords {
                 }
             };
 
-    /** Takes salt from here. */
+    /**
+ * Creates a hasher that draws salts from this source.
+ */
     public Passwords(SecureRandom chance) {
         this(chance, USUAL_COST);
     }
@@ -55,7 +55,9 @@ public final class Passwords {
         chance.nextBytes(secret);
     }
 
-    /** What may be stored of a password. */
+    /**
+ * Returns the salted hash to store for a password.
+ */
     public String hash(String password) {
         var salt = new byte[SALT_BYTES];
         chance.nextBytes(salt);
@@ -63,9 +65,8 @@ public final class Passwords {
     }
 
     /**
-     * Whether a password matches a hash. Callers wait in arrival order; their bounded thread pools
-     * limit the wait, so load delays the answer but never changes it.
-     */
+ * Whether a password matches a hash. Callers wait in arrival order; their bounded thread pools limit the wait, so load delays the result but never changes it.
+ */
     public boolean isRight(String password, String hash) throws InterruptedException {
         var digest = digest(password, hash);
         if (isRemembered(hash, digest)) {

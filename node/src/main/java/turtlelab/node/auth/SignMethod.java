@@ -15,7 +15,9 @@ import javax.crypto.spec.SecretKeySpec;
 import turtlelab.join.tls.Pem;
 import turtlelab.join.tls.UnusableFile;
 
-/** One of JWT's ways to sign, such as {@code RS256}, with its keys. */
+/**
+ * A JWT signing algorithm, such as {@code RS256}, with its keys.
+ */
 public final class SignMethod {
     private final String name;
     private final Optional<? extends Key> signing;
@@ -32,9 +34,8 @@ public final class SignMethod {
     }
 
     /**
-     * Reads the keys and tries them; throws {@link UnusableFile}. Without a private one it only
-     * checks.
-     */
+ * Reads and tests the keys; throws {@link UnusableFile}. Without a private key it only verifies.
+ */
     public static SignMethod read(
             String name, Optional<Path> privateKey, Optional<Path> publicKey) {
         var isShared = name.startsWith("HS");
@@ -56,8 +57,7 @@ public final class SignMethod {
                         publicKey.map(Pem::publicKey).orElseGet(() -> Pem.publicHalf(file)));
         if (!method.works()) {
             throw new UnusableFile(
-                    ("auth: invalid auth options: %s must be a"
-                                    + " key for %s, and pub-key its other half")
+                    ("auth: invalid auth options: %s must be a key for %s, and pub-key its public key")
                             .formatted(file, name));
         }
         return method;
@@ -82,7 +82,7 @@ public final class SignMethod {
         try {
             return signing.isEmpty() ? Optional.empty() : Optional.of(signed(text, signing.get()));
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("the key was tried at the start", e);
+            throw new IllegalStateException("the key was tested at startup", e);
         }
     }
 
@@ -95,7 +95,7 @@ public final class SignMethod {
             signature.initVerify(key);
             signature.update(text);
             return signature.verify(claimed);
-        } catch (GeneralSecurityException _) { // it has not even the form of one
+        } catch (GeneralSecurityException _) { // a malformed signature
             return false;
         }
     }

@@ -15,14 +15,18 @@ import turtlelab.node.base.Time;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.auth.Asker;
 
-/** JSON Web Tokens. How they are signed is said by the node's flag, never by the token. */
+/**
+ * A provider of JSON Web Tokens. The node's flag selects the algorithm, never the token.
+ */
 public final class SignedTokens implements Tokens {
     private static final int MOST_REMEMBERED = 10_000;
     private final SignMethod method;
     private final Duration life;
     private final Time time;
 
-    /** By digests of tokens: to check a signature takes longer than a put. */
+    /**
+ * A cache by token digest: verifying a signature takes longer than a put.
+ */
     private final Map<Bytes, Claims> checked = new ConcurrentHashMap<>();
 
     private record Claims(Asker asker, long endSeconds) {}

@@ -17,18 +17,21 @@ import turtlelab.node.state.StateView;
 import turtlelab.node.state.auth.Asker;
 
 /**
- * Tokens of sixteen letters, a dot, and the index of the entry that made them known. The log and
- * memory have only digests of the letters. Each member counts for itself how long one was not used.
+ * A provider of simple tokens: sixteen letters, a dot, and the index of their login entry. The log and memory hold only digests of the letters. Each member tracks a token's idle time by itself.
  */
 public final class SimpleTokens implements Tokens {
     private static final String ALPHABET = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ";
     private static final int LETTERS = 16;
     private static final Pattern FORM = Pattern.compile("[a-zA-Z]{16}[.]([0-9]{1,18})");
 
-    /** One more ends the one that was unused longest; its client logs in again. */
+    /**
+ * Beyond this the least recently used token is evicted; its client logs in again.
+ */
     private static final int MOST = 20_000;
 
-    /** Entries; a token that is further ahead is not waited for. */
+    /**
+ * In log entries; a member does not wait for a token that is further ahead.
+ */
     private static final int LONGEST_LAG = 100_000;
 
     private final Duration life;
@@ -38,13 +41,17 @@ public final class SimpleTokens implements Tokens {
 
     private record Login(Asker asker, long endNanos) {}
 
-    /** Tokens that end when they were not used for so long. */
+    /**
+ * Creates a provider whose tokens expire after this idle time.
+ */
     public SimpleTokens(Duration life, Time time) {
         this.life = life;
         this.time = time;
     }
 
-    /** The secret part of a new one. */
+    /**
+ * Generates the secret part of a new token.
+ */
     public String draw() {
         var letters = new StringBuilder();
         chance.ints(LETTERS, 0, ALPHABET.length())
@@ -60,7 +67,9 @@ public final class SimpleTokens implements Tokens {
         }
     }
 
-    /** An entry has been applied. */
+    /**
+ * Registers the token of an applied login entry.
+ */
     public synchronized void learn(Command.LogIn entry) {
         logins.putLast(entry.digest(), new Login(entry.asker(), time.deadline(life)));
         if (logins.size() > MOST) {

@@ -4,11 +4,17 @@ import java.util.Optional;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.auth.Asker;
 
-/** What a client gets for his password, and shows from then on. Any thread. */
+/**
+ * A provider of the tokens that clients get at login and send with later requests. Thread-safe.
+ */
 public sealed interface Tokens permits SimpleTokens, SignedTokens {
-    /** Whose it is; empty when it is bad, expired or not known here. */
+    /**
+ * The token's user; empty if it is invalid, expired or unknown to this member.
+ */
     Optional<Asker> holder(String token);
 
-    /** Whether it may come from a member that is further in the log than this one. */
+    /**
+ * Whether it may have been issued by a member that has applied more of the log than this one.
+ */
     boolean mayBeAhead(String token, StateView state);
 }

@@ -7,8 +7,7 @@ import turtlelab.node.state.v2.auth.V2Role;
 import turtlelab.node.state.v2.auth.V2User;
 
 /**
- * Decides what a caller of the v2 API may do, by what this member knows of users and roles. While
- * authentication is off, everybody may do everything.
+ * An authorizer for the v2 API, based on this member's view of users and roles. While authentication is disabled, everything is allowed.
  */
 public final class V2Guard {
     private final Supplier<V2AuthView> accounts;
@@ -20,14 +19,15 @@ public final class V2Guard {
     }
 
     /**
-     * What a request wants to do with a key.
-     *
-     * @param key as it stands in the path, behind {@code /v2/keys}
-     * @param recursive with all below it
-     */
+ * The access to a key that a request needs.
+ * @param key as in the path, after {@code /v2/keys}
+ * @param recursive including all keys below it
+ */
     public record Reach(String key, boolean recursive, boolean write) {}
 
-    /** Whether anybody may be refused anything. */
+    /**
+ * Whether authentication is enabled.
+ */
     public boolean isOn() {
         return accounts.get().enabled();
     }
@@ -38,7 +38,9 @@ public final class V2Guard {
         return !known.enabled() || user(known, caller).filter(V2User::isRoot).isPresent();
     }
 
-    /** Whether the caller may do this; who does not say who he is may do what a guest may. */
+    /**
+ * Whether the caller has this access; an anonymous caller has the guest role.
+ */
     public boolean mayReach(Caller caller, Reach reach) throws InterruptedException {
         var known = accounts.get();
         if (!known.enabled()) {
@@ -64,7 +66,9 @@ public final class V2Guard {
                 : role.mayReach(reach.key(), reach.write());
     }
 
-    /** Empty when there is no such user, or the password is another. */
+    /**
+ * Empty if there is no such user, or the password is wrong.
+ */
     private Optional<V2User> user(V2AuthView known, Caller caller) throws InterruptedException {
         if (!(caller instanceof Caller.Named named)) {
             return caller instanceof Caller.Certified(var name)

@@ -1,4 +1,6 @@
-/** Who is asking, and may he: passwords and the guard before the v2 API. */
+/**
+ * Authentication by passwords and tokens, and authorization for the v2 API.
+ */
 @NullMarked
 package turtlelab.node.auth;
 

@@ -21,7 +21,9 @@ import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
 
-/** What this member's state and consensus say about keys and members. */
+/**
+ * A view of the auto-cluster keys and the members, from this member's state and Raft status.
+ */
 record AutoView(StateView state, Status status) {
     private static final double IN_SYNC = 0.9;
 
@@ -55,7 +57,9 @@ record AutoView(StateView state, Status status) {
         return end;
     }
 
-    /** All members, as this one sees them while it leads. */
+    /**
+ * All members, as this member sees them while it is leader.
+ */
     List<Sight> members() {
         return state.members().list().stream().map(this::sight).toList();
     }
@@ -72,7 +76,9 @@ record AutoView(StateView state, Status status) {
                 self || isCaughtUp(progress, member.id()));
     }
 
-    /** A new leader takes everybody for active at first; only an answer in its own term counts. */
+    /**
+ * A new leader initially treats all peers as active; only a response in its own term counts.
+ */
     private static boolean isHeard(Map<MemberId, PeerProgress> progress, MemberId id) {
         var peer = progress.get(id);
         return peer != null && peer.recentlyActive() && peer.matchIndex() > 0;

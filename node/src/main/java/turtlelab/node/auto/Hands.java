@@ -25,7 +25,9 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
 
-/** Carries out one call of a plan; whatever it changes counts in the term of the decision alone. */
+/**
+ * An executor for one call of a plan; changes take effect only in the term of the decision.
+ */
 final class Hands {
     private final Replica replica;
     private final Time time;
@@ -37,7 +39,9 @@ final class Hands {
         this.chance = chance;
     }
 
-    /** Why it was not done, or may not have been; empty when it was. Waits for the answer. */
+    /**
+ * Executes it and waits; returns why it failed or may have failed, or empty on success.
+ */
     Optional<String> carryOut(Call call, long term) throws InterruptedException {
         return switch (call) {
             case Call.Write write -> write(write, term);
@@ -107,7 +111,9 @@ final class Hands {
         return KeyRange.single(Bytes.utf8(key));
     }
 
-    /** A lease of its own for one key; a put that never follows lets it run out unused. */
+    /**
+ * Grants a lease for one key; if the put never follows, the lease expires unused.
+ */
     private long lease(long seconds) throws InterruptedException {
         var id = chance.nextLong(1, Long.MAX_VALUE);
         await(
@@ -123,7 +129,7 @@ final class Hands {
             case Outcome.Applied(Result.Refused(var rejection), _, _) ->
                     Optional.of(rejection.toString());
             case Outcome.Applied(Result.Kv(KvResult.TxnDone(var succeeded, _, _), _), _, _) ->
-                    succeeded ? Optional.empty() : Optional.of("somebody else was quicker");
+                    succeeded ? Optional.empty() : Optional.of("a key was changed concurrently");
             case Outcome.Applied _ -> Optional.empty();
             case Outcome.NotApplied(var refusal) -> Optional.of(refusal.toString());
             case Outcome.Unknown(var reason) -> Optional.of(reason.toString());

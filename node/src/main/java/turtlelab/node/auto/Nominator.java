@@ -26,15 +26,14 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Replica;
 
 /**
- * The loop of automatic clustering, on the leader: looks at what is, decides, and does one thing,
- * again and again. It needs no events, so nothing can be missed, and its memory lasts for one term.
- * Taking office is the one thing it is woken for: the duty of a leader that died must not wait for
- * the next look. Has a thread of its own, named {@code nominator}.
+ * The leader's loop for automatic clustering: it repeatedly observes, decides, and takes one step. It is level-triggered, so no event can be missed, and its state lasts for one term. It is woken only on becoming leader, so that a dead leader's work does not wait for the next poll. Runs on its own thread, {@code auto-reconciler}.
  */
 public final class Nominator implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Nominator.class);
 
-    /** Between two steps: one more look, without the wait for something to happen. */
+    /**
+ * The short delay before the next pass after a step has changed something.
+ */
     private static final Duration BREATH = Duration.ofMillis(20);
 
     private static final Duration STOPPING = Duration.ofSeconds(1);
@@ -60,30 +59,35 @@ public final class Nominator implements AutoCloseable {
         this.pace = pace;
         this.surroundings = surroundings;
         this.hands = new Hands(replica, surroundings.time(), surroundings.chance());
-        this.thread = Thread.ofVirtual().name("nominator").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("auto-reconciler").unstarted(this::run);
     }
 
     /**
-     * What the loop lives in.
-     *
-     * @param rest between two looks while nothing happens
-     */
+ * The loop's dependencies.
+ * @param rest the poll interval while nothing changes
+ */
     public record Surroundings(Time time, RandomGenerator chance, Duration rest) {
 
-        /** Five looks in a second. */
+        /**
+ * Polls five times per second.
+ */
         public Surroundings(Time time, RandomGenerator chance) {
             this(time, chance, Duration.ofMillis(200));
         }
     }
 
-    /** Begins the loop; it idles until {@link #roleChanged} says that this member leads. */
+    /**
+ * Starts the loop; it idles until {@link #roleChanged} reports that this member is leader.
+ */
     public static Nominator start(Replica replica, Pace pace, Surroundings surroundings) {
         var nominator = new Nominator(replica, pace, surroundings);
         nominator.thread.start();
         return nominator;
     }
 
-    /** Who takes office looks at once. Engine thread. */
+    /**
+ * Wakes the loop, so that a new leader reconciles at once. Called on the engine thread.
+ */
     public void roleChanged(RoleChange change) {
         reign = change.role() == Role.LEADER ? change.term() : 0;
         bell.release();
@@ -100,14 +104,13 @@ public final class Nominator implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } catch (ExecutionException | RuntimeException bug) {
-            LOG.error("nobody is nominated any more, by a bug", bug);
+            LOG.error("automatic clustering stopped after an internal error; restart this member", bug);
         }
     }
 
     /**
-     * One pass; whether it has changed something. The read point makes sure that this member leads
-     * and knows what all others did.
-     */
+ * Runs one pass; returns whether it changed anything. The ReadIndex ensures that this member is the leader and has applied all earlier changes.
+ */
     private boolean pass() throws InterruptedException, ExecutionException {
         long mine = reign;
         if (mine == 0) {
@@ -140,7 +143,7 @@ public final class Nominator implements AutoCloseable {
             var failure = hands.carryOut(call, term);
             if (failure.isPresent()) {
                 LOG.warn(
-                        "{} was not finished ({}); the next pass sees to it",
+                        "{} was not finished ({}); retrying in the next pass",
                         Entry.words(decision.step()),
                         failure.get());
                 return false;
@@ -152,12 +155,14 @@ public final class Nominator implements AutoCloseable {
     private void complain(Situation now) {
         var complaint = now.board().size().complaint().orElse("");
         if (!complaint.isEmpty() && !complaint.equals(complained)) {
-            LOG.warn("ignored {}; {} members stay wanted", complaint, now.board().size().wanted());
+            LOG.warn("ignored {}; the desired size stays {}", complaint, now.board().size().wanted());
         }
         complained = complaint;
     }
 
-    /** What it thinks now, for people who ask: a hold must be seen with its reason. */
+    /**
+ * Publishes the current decision for operators: a hold must be visible with its reason.
+ */
     private void tell(Decision decision) throws InterruptedException {
         var text = Entry.thought(term, decision);
         if (text.equals(told)) {
@@ -168,7 +173,7 @@ public final class Nominator implements AutoCloseable {
         if (!(decision.step() instanceof Step.HandOver)) {
             var note = new Call.Note.Put(AutoKeys.NOW, text);
             hands.carryOut(new Call.Write(List.of(note), List.of()), term)
-                    .ifPresent(why -> LOG.debug("not told: {}", why));
+                    .ifPresent(why -> LOG.debug("decision not published: {}", why));
         }
     }
 

@@ -1,4 +1,6 @@
-/** Automatic clustering's leader-side duty: it nominates volunteers and lets members go. */
+/**
+ * The leader's side of automatic clustering: it nominates volunteers and removes members.
+ */
 @NullMarked
 package turtlelab.node.auto;
 

@@ -5,13 +5,14 @@ import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who opens, closes: in reverse order, also when opening fails half-way. The first failure is
- * thrown, later ones are suppressed into it. Used by one thread.
+ * A stack of resources that are closed in reverse order, also when opening fails half-way. The first failure is thrown, with later ones suppressed. Not thread-safe.
  */
 public final class Closer implements AutoCloseable {
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
 
-    /** Notes what was just opened and hands it back. */
+    /**
+ * Registers a newly opened resource and returns it.
+ */
     public <T extends AutoCloseable> T add(T resource) {
         opened.push(resource);
         return resource;

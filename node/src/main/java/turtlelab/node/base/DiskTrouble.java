@@ -8,8 +8,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a machine may deny a node that works with its files, told to a person: the file, the reason
- * and what to do.
+ * A translator from file system failures to messages with the file, the reason and the fix.
  */
 public final class DiskTrouble {
     private static final String AGAIN =
@@ -18,14 +17,14 @@ public final class DiskTrouble {
 
     private static final List<Known> KNOWN =
             List.of(
-                    new Known("No space left on device", "the disk is full", "make room" + AGAIN),
+                    new Known("No space left on device", "the disk is full", "free some space" + AGAIN),
                     new Known(
                             "Disk quota exceeded",
                             "the disk quota is used up",
-                            "make room or raise it" + AGAIN),
+                            "free some space or raise the quota" + AGAIN),
                     new Known(
                             "Read-only file system",
-                            "the disk may only be read, as happens to one that fails",
+                            "the file system is read-only, which can indicate a failing disk",
                             "see `dmesg`, make it writable" + AGAIN),
                     new Known(
                             "Too many open files",
@@ -33,13 +32,14 @@ public final class DiskTrouble {
                             "allow more (`ulimit -n`, or LimitNOFILE= of the unit)" + AGAIN),
                     new Known(
                             "Input/output error",
-                            "the disk fails",
-                            "see `dmesg`; if starting this node again does not help, move it to"
-                                    + " another disk: remove the member and add it anew"));
+                            "the disk is failing",
+                            "see `dmesg`; if starting this node again does not help, move it to another disk: remove the member and add it again"));
 
     private DiskTrouble() {}
 
-    /** A reason in the words of the operating system, in ours, and the way out. */
+    /**
+ * An operating system error text, our explanation of it, and the fix.
+ */
     private record Known(String reason, String meaning, String advice) {
         boolean isIn(Throwable failure) {
             return failure instanceof IOException
@@ -48,10 +48,9 @@ public final class DiskTrouble {
     }
 
     /**
-     * Tells it in one sentence; empty when something else is wrong, such as a bug.
-     *
-     * @param folder where the node's files are, for failures that do not name theirs
-     */
+ * Describes the failure in one sentence; empty if it has another cause, such as a bug.
+ * @param folder the node's data directory, for failures that name no file
+ */
     public static Optional<String> in(Throwable failure, Path folder) {
         if (failure instanceof DataLossException) {
             return Optional.ofNullable(failure.getMessage());
@@ -69,10 +68,12 @@ public final class DiskTrouble {
                                                 known.advice));
     }
 
-    /** The same failure with the name of the file, which the operating system does not tell. */
+    /**
+ * Adds the file name, which the operating system omits, to the failure.
+ */
     public static IOException at(Path file, IOException failure) {
         if (failure.getClass() != IOException.class) {
-            return failure; // It says more than a reason by what it is.
+            return failure; // A subclass carries more information, so keep it.
         }
         var named = new FileSystemException(file.toString(), null, failure.getMessage());
         named.initCause(failure);

@@ -5,8 +5,7 @@ import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * How long something took, again and again: counts between bounds that double, as etcd's histograms
- * have them. Safe from any thread.
+ * A histogram of durations with bucket bounds that double, like etcd's. Thread-safe.
  */
 public final class Durations {
     private static final double NANOS_PER_SECOND = 1e9;
@@ -22,11 +21,10 @@ public final class Durations {
     }
 
     /**
-     * None yet.
-     *
-     * @param first the lowest bound, in seconds
-     * @param doublings how many finite bounds there are
-     */
+ * Creates an empty histogram.
+ * @param first the lowest bound, in seconds
+ * @param doublings the number of finite bounds
+ */
     public static Durations from(double first, int doublings) {
         var bounds = new double[doublings + 1];
         Arrays.setAll(bounds, i -> first * (1L << i));
@@ -34,18 +32,24 @@ public final class Durations {
         return new Durations(bounds);
     }
 
-    /** The bounds that etcd has for its disk: a millisecond to eight seconds. */
+    /**
+ * A histogram with etcd's disk buckets: a millisecond to eight seconds.
+ */
     public static Durations ofDisk() {
         return from(0.001, 14);
     }
 
-    /** One more. */
+    /**
+ * Records one duration.
+ */
     public void add(long tookNanos) {
         count(tookNanos / NANOS_PER_SECOND);
         nanos.add(tookNanos);
     }
 
-    /** One more, so long that its nanoseconds would not fit a number. */
+    /**
+ * Records a duration that could overflow a long in nanoseconds.
+ */
     public void addSeconds(long tookSeconds) {
         count((double) tookSeconds);
         wholeSeconds.add(tookSeconds);
@@ -64,14 +68,18 @@ public final class Durations {
         return bounds.clone();
     }
 
-    /** How many were above the bound before, and not above this one. */
+    /**
+ * The count of each bucket, not cumulative.
+ */
     public long[] counts() {
         var copy = new long[bounds.length];
         Arrays.setAll(copy, counts::get);
         return copy;
     }
 
-    /** All of them together, in seconds. */
+    /**
+ * The sum of all durations, in seconds.
+ */
     public double seconds() {
         return wholeSeconds.sum() + nanos.sum() / NANOS_PER_SECOND;
     }

@@ -1,6 +1,8 @@
 package turtlelab.node.base;
 
-/** The heap that this process may have: every bound on what is held in memory is a share of it. */
+/**
+ * The maximum heap of this process; every memory limit is a fraction of it.
+ */
 public final class Heap {
     private static final long BYTES = Runtime.getRuntime().maxMemory();
 
@@ -11,7 +13,9 @@ public final class Heap {
         return BYTES;
     }
 
-    /** One of so many equal parts, but never more than a bound beyond which more is of no use. */
+    /**
+ * The heap divided into this many parts, capped at a size beyond which more is useless.
+ */
     public static long part(int parts, long most) {
         return Math.min(BYTES / parts, most);
     }

@@ -7,12 +7,8 @@ import java.util.Set;
 import turtlelab.join.base.SocketUrl;
 
 /**
- * The address of a port as etcd takes it: {@code http://host:port} and nothing more. Parsed and
- * refused as Go's {@code net/url} and etcd's {@code types.NewURLs} do, because identities are made
- * of the text.
- *
- * @param host as written, with brackets around an IPv6 address; may be empty. Of a Unix socket it
- *     is the name of the file, and the port is 0
+ * A URL as etcd accepts it: {@code http://host:port} and nothing more. Parsed and rejected exactly like Go's {@code net/url} and etcd's {@code types.NewURLs}, because member IDs derive from the text.
+ * @param host as written, with brackets around an IPv6 address; may be empty. For a Unix socket it is the file name, and the port is 0
  */
 public record HttpUrl(String scheme, String host, int port) implements Comparable<HttpUrl> {
     private static final Set<String> SCHEMES = Set.of("http", "https");
@@ -31,10 +27,9 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
     }
 
     /**
-     * Reads one URL; blanks around it do not count.
-     *
-     * @throws IllegalArgumentException with etcd's text
-     */
+ * Parses one URL, ignoring surrounding whitespace.
+ * @throws IllegalArgumentException with etcd's text
+ */
     public static HttpUrl parse(String given) {
         var text = given.strip();
         var end = text.indexOf(':');
@@ -76,7 +71,9 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return !isSocketFile() && (bareHost().equals("0.0.0.0") || bareHost().equals("::"));
     }
 
-    /** Where the URL points; asks the resolver for names. */
+    /**
+ * The socket address, with the host name resolved.
+ */
     public InetSocketAddress resolve() {
         return new InetSocketAddress(bareHost(), port);
     }
@@ -86,7 +83,9 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return isSocketFile() ? new SocketUrl(scheme, host).address() : resolve();
     }
 
-    /** Where the URL points, names left as they are. */
+    /**
+ * The socket address, without resolving the host name.
+ */
     public InetSocketAddress unresolved() {
         return InetSocketAddress.createUnresolved(bareHost(), port);
     }
@@ -101,7 +100,9 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         return scheme + "://" + host + (isSocketFile() ? "" : ":" + port);
     }
 
-    /** What stands before the first colon, unless that is in a path. */
+    /**
+ * The text before the first colon, unless that colon is in a path.
+ */
     private static String scheme(String text, String start) {
         if (start.isEmpty()) {
             throw unreadable(text, "missing protocol scheme");

@@ -7,8 +7,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Collection;
 
 /**
- * Identities by etcd's formula: the first eight bytes of a SHA-1. The name is not part of it, so
- * nodes that are given the same URLs and token agree without talking to each other.
+ * The derivation of IDs by etcd's formula: the first eight bytes of a SHA-1. The name is not part of it, so nodes with the same URLs and token agree without communicating.
  */
 public final class MemberIds {
     private MemberIds() {}
@@ -18,7 +17,9 @@ public final class MemberIds {
         return new MemberId(digest(String.join("", peerUrls.texts()) + token));
     }
 
-    /** The identity of a member that is added at the given moment; it knows no token. */
+    /**
+ * The ID of a member that is added at this time; the token is not part of it.
+ */
     public static MemberId forAdd(UrlSet peerUrls, long unixSeconds) {
         return new MemberId(digest(String.join("", peerUrls.texts()) + unixSeconds));
     }

@@ -3,7 +3,9 @@ package turtlelab.node.base;
 import java.time.Duration;
 import java.time.Instant;
 
-/** The port to both clocks. Production reads the machine's; tests move it by hand. */
+/**
+ * A source of monotonic and wall-clock time: the system's in production, manual in tests.
+ */
 public interface Time {
     /** The machine's clocks. */
     Time SYSTEM =
@@ -26,14 +28,15 @@ public interface Time {
     Instant now();
 
     /**
-     * The time in which members agree: of ticks, leases and the deadlines of requests. It is this
-     * one, unless a lab can slow it down; sockets and disks never go by it.
-     */
+ * The clock for Raft ticks, leases and request deadlines. It is this one, unless a lab can slow it down; sockets and disks never use it.
+ */
     default Time ofCluster() {
         return this;
     }
 
-    /** Whether the time of the cluster runs slower than the machine's now, or stands. */
+    /**
+ * Whether the cluster's clock is currently slowed or paused.
+ */
     default boolean isSlowed() {
         return false;
     }

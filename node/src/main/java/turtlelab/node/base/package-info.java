@@ -1,4 +1,6 @@
-/** Ports and plain values that everyone may use: bytes, identities, time. */
+/**
+ * Basic interfaces and value types for all packages: bytes, IDs, time.
+ */
 @NullMarked
 package turtlelab.node.base;
 

@@ -7,11 +7,12 @@ import java.nio.channels.FileChannel;
 import turtlelab.node.base.Bytes;
 
 /**
- * A bbolt file that is read, and checked while it is. Buckets inside buckets are refused: etcd has
- * none. The channel stays the caller's.
+ * A reader that validates a bbolt file while reading it. Nested buckets are rejected: etcd has none. The caller keeps ownership of the channel.
  */
 public final class BoltFile {
-    /** Of a bucket's entry: its root page, or 0 when its only leaf follows; and a sequence. */
+    /**
+ * A bucket header: its root page, or 0 if its only leaf follows inline; and a sequence.
+ */
     static final int BUCKET_HEAD = 16;
 
     private final FileChannel file;
@@ -22,16 +23,17 @@ public final class BoltFile {
         this.meta = meta;
     }
 
-    /** Whether a file with these first bytes claims to be one. */
+    /**
+ * Whether these first bytes of a file have bbolt's magic number.
+ */
     public static boolean beginsWith(Bytes front) {
         return Meta.hasMagic(front.asByteBuffer());
     }
 
     /**
-     * Reads the first two pages.
-     *
-     * @throws Damaged when they are, or the file is shorter than they say
-     */
+ * Reads the two meta pages.
+ * @throws Damaged when they are corrupt, or the file is shorter than they state
+ */
     public static BoltFile open(FileChannel file) throws IOException {
         var meta = newest(file);
         if (meta.pages() < 0 || meta.pages() > Integer.MAX_VALUE) {
@@ -40,18 +42,20 @@ public final class BoltFile {
         var opened = new BoltFile(file, meta);
         if (file.size() < opened.size()) {
             throw new Damaged(
-                    "it is not whole, but ends after %d of %d bytes"
+                    "it is truncated after %d of %d bytes"
                             .formatted(file.size(), opened.size()));
         }
         return opened;
     }
 
-    /** bbolt takes the other page when one is damaged; that may silently be older data. */
+    /**
+ * Requires both meta pages: bbolt falls back to the other one, which may silently be older data.
+ */
     private static Meta newest(FileChannel file) throws IOException {
         var first = Meta.read(0, Pages.read(file, 0, Meta.BYTES));
         var second = Meta.read(1, Pages.read(file, first.pageSize(), Meta.BYTES));
         if (first.pageSize() != second.pageSize()) {
-            throw new Damaged("its first two pages name different sizes of pages");
+            throw new Damaged("its meta pages have different page sizes");
         }
         return Long.compareUnsigned(second.transaction(), first.transaction()) > 0 ? second : first;
     }
@@ -61,22 +65,23 @@ public final class BoltFile {
         return meta.pages() * meta.pageSize();
     }
 
-    /** Whether somebody has written to it since it was opened: then pages may have been reused. */
+    /**
+ * Whether the file was written to since it was opened; pages may then have been reused.
+ */
     public boolean hasChanged() throws IOException {
         return !newest(file).equals(meta);
     }
 
     /**
-     * Tells all it holds.
-     *
-     * @throws Damaged at the first page that is, with much told already
-     */
+ * Passes all content to the sink.
+ * @throws Damaged at the first corrupt page, possibly after partial output
+ */
     public void read(BoltSink sink) throws IOException {
         var pages = new Pages(file, meta);
         TreeWalk.Visitor buckets =
                 (name, value, isBucket) -> {
                     if (!isBucket || value.length() < BUCKET_HEAD) {
-                        throw new Damaged("an entry stands outside of all buckets");
+                        throw new Damaged("an entry is outside of all buckets");
                     }
                     sink.bucket(name);
                     new TreeWalk(pages, entries(sink)).from(root(pages, value.asByteBuffer()));
@@ -98,6 +103,6 @@ public final class BoltFile {
         var id = bucket.order(ByteOrder.LITTLE_ENDIAN).getLong();
         return id != 0
                 ? pages.take(id)
-                : Page.inline("a small bucket", bucket.position(BUCKET_HEAD).slice());
+                : Page.inline("an inline bucket", bucket.position(BUCKET_HEAD).slice());
     }
 }

@@ -7,8 +7,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * Writes a bbolt file from front to end, so that it can be sent while it is made. Its first pages
- * say where its last ones are; therefore the content is laid out once before, without any bytes.
+ * A sequential writer of a bbolt file, so that it can be streamed. The first pages refer to the last ones, so a first pass computes the layout without producing any bytes.
  */
 public final class BoltWriter {
     private static final int FREE_LIST = 2;
@@ -17,17 +16,23 @@ public final class BoltWriter {
     private final long root;
     private final long pages;
 
-    /** What the file is to hold; it tells the same each time. */
+    /**
+ * The file's content; it must produce the same entries on each call.
+ */
     public interface Content {
         void tell(BoltSink sink) throws IOException;
     }
 
-    /** Takes the bytes of the file. */
+    /**
+ * A receiver of the file's bytes.
+ */
     public interface Output {
         void write(ByteBuffer pages) throws IOException;
     }
 
-    /** Slow: has the content told once. */
+    /**
+ * Computes the layout, which is slow: it iterates over all content once.
+ */
     public BoltWriter(Content content) throws IOException {
         var layout = new Pass(null);
         this.content = content;
@@ -51,7 +56,9 @@ public final class BoltWriter {
         }
     }
 
-    /** One way through the content; without an output it only counts pages. */
+    /**
+ * One pass over the content; without an output it only counts pages.
+ */
     private static final class Pass implements BoltSink, TreeWriter.Space {
         private final @Nullable Output output;
         private final TreeWriter buckets = new TreeWriter(this, Page.BUCKET);
@@ -63,7 +70,9 @@ public final class BoltWriter {
             this.output = output;
         }
 
-        /** Gives the number of the root page. */
+        /**
+ * Returns the ID of the root page.
+ */
         long run(Content content) throws IOException {
             content.tell(this);
             finishBucket();

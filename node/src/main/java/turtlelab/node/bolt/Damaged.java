@@ -2,7 +2,9 @@ package turtlelab.node.bolt;
 
 import java.io.IOException;
 
-/** A file that breaks the rules of its form. The message says which one, and where. */
+/**
+ * An exception for a file that violates its format. The message says how, and where.
+ */
 public final class Damaged extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -4,8 +4,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /**
- * What the first two pages of a file say, each of one transaction; the newer one counts.
- *
+ * One of a file's two meta pages; the one with the newer transaction is valid.
  * @param root the page of the tree whose entries are the buckets
  * @param freeList the page that lists unused pages; {@link #NO_FREE_LIST} where none is kept
  * @param pages how many the database has; the file may be longer
@@ -13,7 +12,9 @@ import java.nio.ByteOrder;
 record Meta(int pageSize, long root, long freeList, long pages, long transaction) {
     static final long NO_FREE_LIST = -1;
 
-    /** With the head of its page. */
+    /**
+ * The size including the page header.
+ */
     static final int BYTES = 80;
 
     private static final int MAGIC = 0xED0CDAED;
@@ -36,10 +37,10 @@ record Meta(int pageSize, long root, long freeList, long pages, long transaction
         var version = page.position(Page.HEAD + Integer.BYTES).getInt();
         var pageSize = page.getInt();
         if (version != VERSION) {
-            throw new Damaged("page " + id + " names the unknown version " + version);
+            throw new Damaged("page " + id + " has the unknown version " + version);
         }
         if (pageSize < SMALLEST_PAGE || pageSize > LARGEST_PAGE) {
-            throw new Damaged("page " + id + " names pages of " + pageSize + " bytes");
+            throw new Damaged("page " + id + " has a page size of " + pageSize + " bytes");
         }
         page.getInt(); // flags
         var root = page.getLong();
@@ -47,7 +48,9 @@ record Meta(int pageSize, long root, long freeList, long pages, long transaction
         return new Meta(pageSize, root, page.getLong(), page.getLong(), page.getLong());
     }
 
-    /** As the page with this number. */
+    /**
+ * Encodes it as the page with this ID.
+ */
     ByteBuffer page(int id) {
         var page = Page.blank(id, Page.META, 0, 1);
         page.putInt(MAGIC).putInt(VERSION).putInt(pageSize).putInt(0).putLong(root).putLong(0);
@@ -55,7 +58,9 @@ record Meta(int pageSize, long root, long freeList, long pages, long transaction
         return page.putLong(checksum(page)).clear();
     }
 
-    /** FNV-1a of all between the page's head and the checksum. */
+    /**
+ * FNV-1a of the bytes between the page header and the checksum.
+ */
     private static long checksum(ByteBuffer page) {
         var sum = FNV_START;
         for (int at = Page.HEAD; at < CHECKSUM_AT; at++) {

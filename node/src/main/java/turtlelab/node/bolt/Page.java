@@ -6,10 +6,7 @@ import java.nio.ByteOrder;
 import turtlelab.node.base.Bytes;
 
 /**
- * A node of a tree: one page and those into which it overflows. Its head has number (8 bytes), kind
- * (2), count of elements (2) and of further pages (4). The elements follow, then their keys and
- * values, all little-endian. An element of a leaf is flags, distance to its key, length of key and
- * of value (4 each); one of a branch is distance, length of key (4 each) and a page's number (8).
+ * A B+ tree node: one page and its overflow pages. Its header has the ID (8 bytes), type (2), element count (2) and overflow count (4). The elements follow, then their keys and values, all little-endian. A leaf element is flags, key offset, key length and value length (4 each); a branch element is key offset, key length (4 each) and a page ID (8).
  */
 final class Page {
     static final int HEAD = 16;
@@ -19,13 +16,19 @@ final class Page {
     static final short META = 4;
     static final short FREE_LIST = 16;
 
-    /** Flag of a leaf's element whose value leads to a bucket. */
+    /**
+ * The flag of a leaf element whose value is a bucket.
+ */
     static final int BUCKET = 1;
 
-    /** Of the pages written here; those that are read have any size. */
+    /**
+ * The page size for writing; files that are read may have any.
+ */
     static final int SIZE = 4096;
 
-    /** Of a key or a value: far above what etcd takes, and what a small heap can still hold. */
+    /**
+ * The limit for a key or value: far above etcd's, and still within a small heap.
+ */
     private static final int LONGEST = 64 << 20;
 
     private final String name;
@@ -33,16 +36,17 @@ final class Page {
     private final ByteBuffer front;
     private final Rest rest;
 
-    /** Reads what is not at hand of a long node, into an array of just that length. */
+    /**
+ * A reader for the unbuffered part of a long node; returns an array of exactly that length.
+ */
     interface Rest {
         ByteBuffer read(long offset, int length) throws IOException;
     }
 
     /**
-     * A node of which only the front need be in memory.
-     *
-     * @param name for people
-     */
+ * A node of which only the front need be in memory.
+ * @param name for error messages
+ */
     Page(String name, long length, ByteBuffer front, Rest rest) {
         this.name = name;
         this.length = length;
@@ -50,7 +54,9 @@ final class Page {
         this.rest = rest;
     }
 
-    /** The leaf of a small bucket, which stands in the bucket's entry. */
+    /**
+ * The leaf of a small bucket, stored inline in the bucket's entry.
+ */
     static Page inline(String name, ByteBuffer all) throws Damaged {
         if (all.limit() < HEAD) {
             throw new Damaged(name + " is too short");
@@ -58,7 +64,9 @@ final class Page {
         return new Page(name, all.limit(), all, (_, _) -> all);
     }
 
-    /** Pages to be filled behind their head. */
+    /**
+ * Allocates pages and writes their header.
+ */
     static ByteBuffer blank(long id, short kind, int count, int pages) {
         var page = ByteBuffer.allocate(pages * SIZE).order(ByteOrder.LITTLE_ENDIAN);
         return page.putLong(id).putShort(kind).putShort((short) count).putInt(pages - 1);
@@ -72,7 +80,9 @@ final class Page {
         return Short.toUnsignedInt(front.getShort(Long.BYTES + Short.BYTES));
     }
 
-    /** Four bytes without a sign. */
+    /**
+ * Reads an unsigned 32-bit integer.
+ */
     long small(long offset) throws IOException {
         return Integer.toUnsignedLong(part(offset, Integer.BYTES).getInt());
     }
@@ -83,7 +93,7 @@ final class Page {
 
     Bytes bytes(long offset, long count) throws IOException {
         var part = part(offset, count);
-        if (!isAtHand(offset, count) && part.arrayOffset() == 0) { // read for this alone
+        if (!isAtHand(offset, count) && part.arrayOffset() == 0) { // not shared, so no copy
             return Bytes.wrap(part.array());
         }
         var bytes = new byte[part.remaining()];

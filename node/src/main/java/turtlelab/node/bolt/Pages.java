@@ -7,8 +7,7 @@ import java.nio.channels.FileChannel;
 import java.util.BitSet;
 
 /**
- * The pages of a file for one walk over it. Each is handed out once, so no walk can go round in a
- * circle; that takes one bit for each page.
+ * A reader of a file's pages for one traversal. Each page is returned only once, which prevents cycles at a cost of one bit per page.
  */
 final class Pages {
     private static final int FIRST = 2;
@@ -16,7 +15,9 @@ final class Pages {
     private static final int COUNT_AT = 10;
     private static final int OVERFLOW_AT = 12;
 
-    /** A free list with this count or more has the true one in its first element. */
+    /**
+ * A free list with this count or more stores the real count in its first element.
+ */
     private static final int MANY = 0xffff;
 
     private final FileChannel file;
@@ -28,7 +29,9 @@ final class Pages {
         this.meta = meta;
     }
 
-    /** So many bytes from a place in the file. */
+    /**
+ * Reads this many bytes at a position in the file.
+ */
     static ByteBuffer read(FileChannel file, long position, int count) throws IOException {
         var bytes = ByteBuffer.allocate(count).order(ByteOrder.LITTLE_ENDIAN);
         while (bytes.hasRemaining()) {
@@ -47,14 +50,14 @@ final class Pages {
         var start = id * meta.pageSize();
         var front = read(file, start, meta.pageSize());
         if (front.getLong(0) != id) {
-            throw new Damaged("page " + id + " calls itself " + front.getLong(0));
+            throw new Damaged("page " + id + " has the ID " + front.getLong(0));
         }
         var more = Integer.toUnsignedLong(front.getInt(OVERFLOW_AT));
         for (long i = 1; i <= more; i++) {
             claim(id + i);
         }
         var length = (1 + more) * meta.pageSize();
-        // Long entries are read one by one anyway: having their beginnings at hand saves nothing.
+        // Long entries are read one by one anyway, so buffering their beginnings saves nothing.
         var entries = Short.toUnsignedInt(front.getShort(COUNT_AT));
         return new Page(
                 "page " + id,
@@ -65,7 +68,9 @@ final class Pages {
                 (offset, count) -> read(file, start + offset, count));
     }
 
-    /** Behind the walk: where free pages are listed, they must be just those that are left. */
+    /**
+ * After the traversal, checks that the free list, if any, has exactly the unvisited pages.
+ */
     void checkTheRest() throws IOException {
         if (meta.freeList() == Meta.NO_FREE_LIST) {
             return;

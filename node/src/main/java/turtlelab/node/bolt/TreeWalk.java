@@ -3,9 +3,13 @@ package turtlelab.node.bolt;
 import java.io.IOException;
 import turtlelab.node.base.Bytes;
 
-/** Walks over one tree from left to right, and refuses it where a search would go astray. */
+/**
+ * An in-order traversal of one B+ tree that rejects any structure that would mislead a search.
+ */
 final class TreeWalk {
-    /** No tree of any file is half as high; the bound spares the stack. */
+    /**
+ * No real tree is half as deep; the limit protects the stack.
+ */
     private static final int HIGHEST = 64;
 
     private final Pages pages;
@@ -13,7 +17,9 @@ final class TreeWalk {
     private Bytes last = Bytes.EMPTY;
     private Bytes lowest = Bytes.EMPTY;
 
-    /** Who is told the entries of a tree. */
+    /**
+ * A receiver of the tree's entries.
+ */
     interface Visitor {
         void visit(Bytes key, Bytes value, boolean isBucket) throws IOException;
     }
@@ -29,7 +35,7 @@ final class TreeWalk {
 
     private void walk(Page page, int depth) throws IOException {
         if (depth > HIGHEST) {
-            throw page.damaged("lies more than " + HIGHEST + " pages below its root");
+            throw page.damaged("is more than " + HIGHEST + " pages below its root");
         }
         if (page.count() == 0 && (depth > 1 || page.kind() == Page.BRANCH)) {
             throw page.damaged("is empty");
@@ -64,7 +70,9 @@ final class TreeWalk {
         }
     }
 
-    /** A key lies behind all entries so far, and not before what the branches above promise. */
+    /**
+ * Checks that a key is above all earlier ones, and not below its parent branches' keys.
+ */
     private Bytes inOrder(Page page, Bytes key) throws Damaged {
         if (key.compareTo(last) <= 0 || key.compareTo(lowest) < 0) {
             throw page.damaged("has keys out of order");

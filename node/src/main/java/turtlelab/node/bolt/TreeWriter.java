@@ -12,10 +12,14 @@ import turtlelab.node.base.Bytes;
  * becomes an element of the level above; so only one node of each level is in memory.
  */
 final class TreeWriter {
-    /** A node grows by further pages while more than this part of it would stay empty. */
+    /**
+ * A node gets overflow pages while more than one part in this many would stay empty.
+ */
     private static final int MOST_WASTE = 8;
 
-    /** bbolt ends its program when it tidies below a branch that has a single child. */
+    /**
+ * bbolt panics when it rebalances below a branch that has a single child.
+ */
     private static final int FEWEST_CHILDREN = 2;
 
     private static final Value NO_VALUE = new Value.Made(Bytes.EMPTY);
@@ -27,13 +31,19 @@ final class TreeWriter {
     private int bytes = Page.HEAD;
     private @Nullable TreeWriter above;
 
-    /** Where nodes go. */
+    /**
+ * An allocator of pages for nodes.
+ */
     interface Space {
-        /** Takes the next so many pages, to be made only if needed; gives the first's number. */
+        /**
+ * Allocates the next pages, which are encoded only if needed; returns the first one's ID.
+ */
         long put(int pages, Node content) throws IOException;
     }
 
-    /** Makes the pages of a node, once their number is known. */
+    /**
+ * An encoder of a node's pages, called once their ID is known.
+ */
     interface Node {
         ByteBuffer at(long id) throws IOException;
     }
@@ -62,12 +72,16 @@ final class TreeWriter {
         add(new Element(key, value, 0));
     }
 
-    /** Writes what is left; gives the number of the root page. */
+    /**
+ * Writes what is left; returns the ID of the root page.
+ */
     long finish() throws IOException {
         return above == null ? write(held) : pass(held).finish();
     }
 
-    /** A branch keeps its last child back, so that the next one does not stay alone. */
+    /**
+ * A branch holds its last child back, so that the next branch has at least two.
+ */
     private void add(Element element) throws IOException {
         var isLeaf = kind == Page.LEAF;
         if (held.size() > (isLeaf ? 0 : FEWEST_CHILDREN) && isFullFor(element)) {

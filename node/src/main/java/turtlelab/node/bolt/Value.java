@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 
-/** The value of an entry, made only where it is needed: laying out a file takes just its length. */
+/**
+ * An entry's value, encoded lazily: computing a file's layout needs only its length.
+ */
 public interface Value {
     int length();
 
-    /** Puts {@link #length} bytes there. */
+    /**
+ * Writes {@link #length} bytes to the page.
+ */
     void putInto(ByteBuffer page) throws IOException;
 
     default Bytes encoded() throws IOException {
@@ -17,7 +21,9 @@ public interface Value {
         return Bytes.wrap(bytes.array());
     }
 
-    /** One that is made already. */
+    /**
+ * A value that is already encoded.
+ */
     record Made(Bytes bytes) implements Value {
         @Override
         public int length() {

@@ -1,6 +1,8 @@
 package turtlelab.node.consensus;
 
-/** Why a membership change does not fit the membership it meets; decided when it is applied. */
+/**
+ * The reason why a membership change is invalid for the current membership; decided on apply.
+ */
 public enum ChangeRefusal {
     MEMBER_EXISTS,
     MEMBER_REMOVED,

@@ -1,11 +1,17 @@
 package turtlelab.node.consensus;
 
-/** Ends the node. Called at most once, on any engine thread; nothing is acknowledged afterwards. */
+/**
+ * A handler that stops the node. Called at most once, on any engine thread; nothing is acknowledged afterwards.
+ */
 public interface FatalHandler {
-    /** A broken disk or a bug: going on could lose what was acknowledged. */
+    /**
+ * Reports a disk failure or a bug: continuing could lose acknowledged writes.
+ */
     void failed(String what, Throwable cause);
 
-    /** This member was removed from the cluster and never comes back. */
+    /**
+ * Reports that this member was permanently removed from the cluster.
+ */
     void removed();
 
     /**

@@ -11,8 +11,7 @@ import java.util.TreeMap;
 import turtlelab.node.base.MemberId;
 
 /**
- * Who belongs to the cluster as of one applied index: members by identity, ascending, and the
- * identities that were removed and may never return. Immutable; {@link #after} gives the next one.
+ * The cluster's members as of one applied index, by ascending ID, and the removed IDs, which may never return. Immutable; {@link #after} returns the next one.
  */
 public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> removed) {
     public static final Membership EMPTY = new Membership(new TreeMap<>(), Set.of());
@@ -26,7 +25,9 @@ public record Membership(SortedMap<MemberId, Peer> members, Set<MemberId> remove
         return members.values();
     }
 
-    /** Identities that count in the quorum, ascending. */
+    /**
+ * The IDs of the voting members, ascending.
+ */
     public List<MemberId> voters() {
         return members.values().stream().filter(Peer::voter).map(Peer::id).toList();
     }

@@ -3,7 +3,9 @@ package turtlelab.node.consensus;
 import java.util.List;
 import turtlelab.node.base.MemberId;
 
-/** One single-server change of the membership (thesis 4.1), in force when applied, as in etcd. */
+/**
+ * A single-server membership change (thesis 4.1); it takes effect when applied, as in etcd.
+ */
 public sealed interface MembershipChange {
     /** The member that the change is about. */
     MemberId id();
@@ -11,15 +13,21 @@ public sealed interface MembershipChange {
     /** A voter that counts in the quorum at once, running or not. */
     record AddVoter(MemberId id, List<String> peerUrls) implements MembershipChange {}
 
-    /** A member that receives the log and has no vote yet. */
+    /**
+ * Adds a non-voting member that receives the log.
+ */
     record AddLearner(MemberId id, List<String> peerUrls) implements MembershipChange {}
 
     /** Turns a learner into a voter. */
     record Promote(MemberId id) implements MembershipChange {}
 
-    /** Moves a member's peer port. */
+    /**
+ * Changes a member's peer URLs.
+ */
     record Update(MemberId id, List<String> peerUrls) implements MembershipChange {}
 
-    /** Takes a member out for ever: its identity can never come back. */
+    /**
+ * Removes a member permanently: its ID can never be reused.
+ */
     record Remove(MemberId id) implements MembershipChange {}
 }

@@ -5,11 +5,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 
 /**
- * What members say to each other; {@code wire.MessageCodec} has the wire form. Any message may be
- * lost, late, doubled or out of order: every one must be harmless then.
- *
- * <p>{@link #term} is the sender's term, except in a {@link PreVoteRequest} and in an answer that
- * grants one, where it is the term that the asker would campaign in.
+ * A Raft message between members; {@code wire.MessageCodec} has the wire format. Any message may be lost, delayed, duplicated or reordered, and must be harmless then. <p>{@link #term} is the sender's term, except in a {@link PreVoteRequest} and in a response that grants one, where it is the term that the candidate would campaign in.
  */
 public sealed interface Message {
     MemberId from();
@@ -18,7 +14,9 @@ public sealed interface Message {
 
     long term();
 
-    /** Would you vote for me? Changes nothing at either end (thesis 9.6). */
+    /**
+ * A pre-vote request; it changes no state on either side (thesis 9.6).
+ */
     record PreVoteRequest(MemberId from, MemberId to, long term, LogPosition last)
             implements Message {}
 
@@ -26,19 +24,18 @@ public sealed interface Message {
             implements Message {}
 
     /**
-     * @param transfer the leader itself asked for this election, so stickiness does not hold it up
-     */
+ * 
+ * @param transfer the leader requested this election, so leader stickiness does not apply
+ */
     record VoteRequest(MemberId from, MemberId to, long term, LogPosition last, boolean transfer)
             implements Message {}
 
     record VoteAnswer(MemberId from, MemberId to, long term, boolean granted) implements Message {}
 
     /**
-     * Entries that follow {@code previous}; none when only asking whether {@code previous} is
-     * there.
-     *
-     * @param commit the leader's commit index
-     */
+ * The entries that follow {@code previous}; empty when only probing for {@code previous}.
+ * @param commit the leader's commit index
+ */
     record Append(
             MemberId from,
             MemberId to,
@@ -57,32 +54,31 @@ public sealed interface Message {
     record AppendAccepted(MemberId from, MemberId to, long term, long match) implements Message {}
 
     /**
-     * {@code previous} was not there.
-     *
-     * @param hint the last position of the follower's log at or before {@code previous} whose term
-     *     is not above the leader's there; what follows it cannot match, so a round costs a term,
-     *     not an entry
-     */
+ * A rejection: the follower's log lacks {@code previous}.
+ * @param hint the last position of the follower's log at or before {@code previous} whose term is not above the leader's there; nothing after it can match, so each round trip skips a term instead of an entry
+ */
     record AppendRefused(MemberId from, MemberId to, long term, long previous, LogPosition hint)
             implements Message {}
 
     /**
-     * The leader is alive.
-     *
-     * @param commit the leader's commit index, but no further than the follower's log is known to
-     *     match
-     * @param round number of the heartbeat round, which confirms read points; 0 wants no answer
-     */
+ * A leader's heartbeat.
+ * @param commit the leader's commit index, but no further than the follower's log is known to match
+ * @param round the number of the heartbeat round, which confirms ReadIndex requests; 0 needs no response
+ */
     record Heartbeat(MemberId from, MemberId to, long term, long commit, long round)
             implements Message {}
 
     record HeartbeatAnswer(MemberId from, MemberId to, long term, long round) implements Message {}
 
-    /** A follower hands commands to the leader; {@code id} names them in a refusal. */
+    /**
+ * Commands that a follower forwards to the leader; {@code id} identifies them in a refusal.
+ */
     record ForwardedCommands(MemberId from, MemberId to, long term, long id, List<Bytes> commands)
             implements Message {}
 
-    /** A follower hands a membership change to the leader. */
+    /**
+ * A membership change that a follower forwards to the leader.
+ */
     record ForwardedChange(
             MemberId from, MemberId to, long term, long id, MembershipChange change, Bytes context)
             implements Message {}
@@ -91,24 +87,29 @@ public sealed interface Message {
     record ForwardRefused(MemberId from, MemberId to, long term, long id, Refusal refusal)
             implements Message {}
 
-    /** A follower asks for a read point. */
+    /**
+ * A follower's request for a ReadIndex.
+ */
     record ReadRequest(MemberId from, MemberId to, long term, long id) implements Message {}
 
     record ReadAnswer(MemberId from, MemberId to, long term, long id, long index)
             implements Message {}
 
-    /** Campaign now: the leader hands over (thesis 3.10). */
+    /**
+ * An order to campaign at once, for a leadership transfer (thesis 3.10).
+ */
     record TimeoutNow(MemberId from, MemberId to, long term) implements Message {}
 
-    /** The follower needs entries that are gone; here is a snapshot instead. */
+    /**
+ * An offer of a snapshot to a follower that needs entries that were truncated.
+ */
     record SnapshotOffer(MemberId from, MemberId to, long term, long transfer, SnapshotMark mark)
             implements Message {}
 
     /**
-     * A piece of an offered snapshot.
-     *
-     * @param crc CRC32C of the data
-     */
+ * A chunk of an offered snapshot.
+ * @param crc CRC32C of the data
+ */
     record SnapshotChunk(
             MemberId from,
             MemberId to,
@@ -121,10 +122,9 @@ public sealed interface Message {
             implements Message {}
 
     /**
-     * How far a snapshot has got.
-     *
-     * @param offset bytes taken in so far: what is wanted next
-     */
+ * The receiver's progress with a snapshot.
+ * @param offset the bytes received so far, and so the next offset expected
+ */
     record SnapshotAnswer(
             MemberId from, MemberId to, long term, long transfer, Stage stage, long offset)
             implements Message {
@@ -137,6 +137,8 @@ public sealed interface Message {
         }
     }
 
-    /** You are no longer a member: stop. */
+    /**
+ * A notice that the receiver is no longer a member and must stop.
+ */
     record Removed(MemberId from, MemberId to, long term) implements Message {}
 }

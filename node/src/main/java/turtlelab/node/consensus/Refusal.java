@@ -1,19 +1,26 @@
 package turtlelab.node.consensus;
 
 /**
- * Why consensus did not take something. A refused proposal is in no log and never will be: it is
- * safe to repeat.
+ * The reason why consensus refused a request. A refused proposal is in no log and never will be, so it is safe to retry.
  */
 public enum Refusal {
-    /** No leader is known, or the one asked no longer leads. */
+    /**
+ * No leader is known, or the addressed member is no longer leader.
+ */
     NO_LEADER,
-    /** Too much is under way already; try again later. */
+    /**
+ * Too many requests are in flight; retry later.
+ */
     OVERLOADED,
     /** Another membership change is not yet applied. */
     CHANGE_IN_PROGRESS,
-    /** This operation is the leader's, and this node does not lead. */
+    /**
+ * Only the leader can do this, and this node is not the leader.
+ */
     NOT_LEADER,
-    /** The member named as the next leader is unknown, a learner, or out of reach. */
+    /**
+ * The transferee is unknown, a learner, or unreachable.
+ */
     BAD_TRANSFEREE,
     /** Leadership did not move within an election timeout. */
     TRANSFER_TIMED_OUT,

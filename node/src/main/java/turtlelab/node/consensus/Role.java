@@ -1,6 +1,8 @@
 package turtlelab.node.consensus;
 
-/** What a node is in its term. A learner follows without a vote. */
+/**
+ * A node's role in its term. A learner is a non-voting follower.
+ */
 public enum Role {
     FOLLOWER,
     PRE_CANDIDATE,

@@ -1,6 +1,8 @@
 package turtlelab.node.consensus;
 
-/** What a snapshot stands for: the log up to a position, and the membership as of it. */
+/**
+ * The metadata of a snapshot: the last log position it includes, and the membership as of it.
+ */
 public record SnapshotMark(LogPosition position, Membership membership) {
     public long index() {
         return position.index();

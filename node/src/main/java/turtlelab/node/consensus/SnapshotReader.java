@@ -3,7 +3,9 @@ package turtlelab.node.consensus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** A pinned image of applied state, read from front to end, once. Used by one thread; close it. */
+/**
+ * A sequential, one-time reader of a pinned snapshot of applied state. Not thread-safe; close it.
+ */
 public interface SnapshotReader extends AutoCloseable {
     SnapshotMark mark();
 

@@ -4,25 +4,21 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Takes in a leader's image beside the running state: written and sealed on the snapshot thread,
- * and nothing changes before {@link #install}.
+ * A writer that stores a leader's snapshot next to the live state. It is written and sealed on the snapshot thread, and nothing changes before {@link #install}.
  */
 public interface SnapshotWriter extends AutoCloseable {
     void write(ByteBuffer bytes) throws IOException;
 
     /**
-     * Makes the image whole and durable.
-     *
-     * @throws IOException when it is damaged or incomplete, or finds no room; no harm is done
-     */
+ * Completes the snapshot and makes it durable.
+ * @throws IOException when it is corrupt or incomplete, or the disk is full; the state is unaffected
+ */
     void seal() throws IOException;
 
     /**
-     * Makes the state equal to the sealed image. Called on the apply thread while nothing is
-     * applied. After a crash either the old or the new state is found, never a mixture.
-     *
-     * @throws IOException which is final: nobody knows which of them is in force
-     */
+ * Replaces the state with the sealed snapshot. Called on the apply thread while nothing is applied. After a crash either the old or the new state is found, never a mixture.
+ * @throws IOException which is fatal: it is unknown which state is current
+ */
     void install() throws IOException;
 
     /** Removes what was not installed. */

@@ -6,16 +6,12 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 
 /**
- * What the log drives. Every method but {@link #roleChanged} and {@link #isQuick} is called by one
- * thread at a time, in log order: the apply thread, or in its place the engine's. State may lag
- * behind the log after a crash (the log is replayed), never be ahead of what {@link #recovered}
- * says.
+ * The state machine that the log drives. Every method but {@link #roleChanged} and {@link #isQuick} is called by one thread at a time, in log order: the apply thread, or the engine's in its place. State may lag behind the log after a crash (the log is replayed), but is never ahead of what {@link #recovered} returns.
  */
 public interface StateMachine {
     /**
-     * How far the state on disk had got when it was opened; entries up to there are never applied
-     * again.
-     */
+ * The applied position found on disk at startup; entries up to there are never applied again.
+ */
     AppliedState recovered();
 
     /** Applies a {@link EntryKind#COMMAND} or {@link EntryKind#EMPTY} entry. */
@@ -29,59 +25,64 @@ public interface StateMachine {
     boolean isQuick(Entry entry);
 
     /**
-     * A membership change has its turn: either it is in force from here on, or it did not fit.
-     *
-     * @param membership in force after this entry
-     */
+ * Applies a membership change entry, which either takes effect now or was refused.
+ * @param membership in effect after this entry
+ */
     void changeMembership(Entry entry, AppliedChange change, Membership membership);
 
-    /** The batch that was committed together is applied: answers may go out, views may move. */
+    /**
+ * Signals that a committed batch is applied: responses may be sent, and views may advance.
+ */
     void endOfBatch();
 
     /**
-     * The index up to which state is surely on disk; the log may be cut behind it. Called after
-     * {@link #endOfBatch}; making state durable is the state machine's own duty and pace.
-     */
+ * The index up to which state is durable; the log may be truncated up to it. Called after {@link #endOfBatch}; the state machine decides when to make state durable.
+ */
     long durableIndex();
 
     /**
-     * Captures an image of the applied state: quick; reading it is slow and happens on another
-     * thread.
-     */
+ * Captures a snapshot of the applied state. This is quick; the slow read runs on another thread.
+ */
     SnapshotReader capture() throws IOException;
 
-    /** Prepares to take in a leader's image. Called, like the writer, on the snapshot thread. */
+    /**
+ * Prepares to receive a leader's snapshot. Called, like the writer, on the snapshot thread.
+ */
     SnapshotWriter receive(SnapshotMark mark) throws IOException;
 
     /**
-     * A new role, term or leader; starts and stops leader-only duties. Engine thread; must not
-     * block.
-     */
+ * A new role, term or leader; starts and stops leader-only tasks. Engine thread; must not block.
+ */
     void roleChanged(RoleChange change);
 
     /**
-     * The engine has stopped and calls nothing any more.
-     *
-     * @param atRest false when an entry may be half applied, for its thread failed or did not come
-     *     to its end in time: nothing of the state may be written then, as if the process had been
-     *     killed; the log has everything
-     */
+ * Signals that the engine has stopped and makes no more calls.
+ * @param atRest false if an entry may be half applied, because its thread failed or did not finish in time; the state must then not be written, as if the process had been killed, and is recovered from the log
+ */
     default void stopped(boolean atRest) {}
 
-    /** Where the state stood: position of the last applied entry and membership as of it. */
+    /**
+ * The position of the last applied entry, and the membership as of it.
+ */
     record AppliedState(LogPosition position, Membership membership) {
         public static final AppliedState NOTHING =
                 new AppliedState(LogPosition.ORIGIN, Membership.EMPTY);
 
-        /** Of the entry applied last. */
+        /**
+ * The index of the last applied entry.
+ */
         public long index() {
             return position.index();
         }
     }
 
-    /** A membership change with its proposer's context and, when it did not fit, the reason. */
+    /**
+ * A membership change with its proposer's context and, if it was refused, the reason.
+ */
     record AppliedChange(MembershipChange change, Bytes context, Optional<ChangeRefusal> refusal) {}
 
-    /** What a node is from now on. */
+    /**
+ * A node's new role, term and leader.
+ */
     record RoleChange(Role role, long term, MemberId leader) {}
 }

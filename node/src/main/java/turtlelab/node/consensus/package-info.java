@@ -1,4 +1,6 @@
-/** Raft: a pure core, its words, and the engine that drives it; knows nothing of keys. */
+/**
+ * Raft: a pure core, its messages and types, and the engine that drives it. Independent of keys.
+ */
 @NullMarked
 package turtlelab.node.consensus;
 

@@ -18,8 +18,7 @@ import turtlelab.node.discovery.RemoteCluster.Picture;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
- * Decides how a node may start, with etcd's checks in etcd's order. Pure but for the two ports it
- * asks: running members, and the resolver.
+ * The bootstrap checks that decide how a node starts, in etcd's order. Their only I/O is querying running members and the resolver.
  */
 public final class Bootstrap {
     private final RemoteCluster remote;
@@ -31,10 +30,9 @@ public final class Bootstrap {
     }
 
     /**
-     * The decision.
-     *
-     * @param stored who this node was when it started before; then nothing else counts
-     */
+ * Decides how to start.
+ * @param stored the identity from an earlier start, which overrides the flags
+ */
     public BootstrapDecision decide(BootstrapFlags flags, Optional<Identity> stored) {
         if (stored.isPresent()) {
             return new Restart(stored.get());
@@ -111,13 +109,15 @@ public final class Bootstrap {
         return new Found(new Identity(id, self, flags.name(), founders));
     }
 
-    /** Rule 18: a wiped node may not vote as if it remembered. */
+    /**
+ * Rule 18: a wiped node must not vote under its old identity.
+ */
     private static String alreadyBootstrapped(MemberId self, BootstrapFlags flags) {
         return """
         member %1$s has already been bootstrapped
         The cluster knows this member as started, but its data dir is empty here: it has \
-        forgotten its votes and may not take part as if it remembered them. To bring it back as \
-        a new member, run at another member
+        lost its votes and cannot safely rejoin under the same ID. To bring it back as \
+        a new member, run against another member
           etcdctl member remove %1$s
           etcdctl member add %2$s --peer-urls=%3$s
         and start it again with --initial-cluster-state existing.\
@@ -138,9 +138,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Who answers first may have yet to apply the addition. So may he who agrees with the list be
-     * behind, which is why one member that has seen this node run is enough to refuse it.
-     */
+ * Queries all members, since the first to respond may not have applied the member add yet. One that matches the list may also be stale, so this node is rejected if any member has seen it run.
+ */
     private Optional<BootstrapDecision> joinByAnother(
             BootstrapFlags flags, InitialCluster cluster) {
         var pictures = remote.askAll(others(flags, cluster));
@@ -159,7 +158,7 @@ public final class Bootstrap {
 
     private static String silence(List<HttpUrl> others) {
         var urls = String.join(", ", others.stream().map(HttpUrl::toString).toList());
-        return (urls.isEmpty() ? "--initial-cluster names nobody else" : "no answer from " + urls)
+        return (urls.isEmpty() ? "--initial-cluster lists no other member" : "no response from " + urls)
                 + " (cannot fetch cluster info from peer urls: could not retrieve cluster"
                 + " information from the given URLs)";
     }
@@ -175,10 +174,11 @@ public final class Bootstrap {
                 : new Refused(alreadyBootstrapped(self.id(), flags));
     }
 
-    /** Two of one name would be merged by every list that names members. */
+    /**
+ * Names must be unique, because member lists merge entries with the same name.
+ */
     private static String nameTaken(String name, MemberId other) {
-        return ("the name %1$s belongs to member %2$s: start with another --name, or run at another"
-                        + " member first `etcdctl member remove %2$s`")
+        return ("the name %1$s belongs to member %2$s: start with another --name, or first run `etcdctl member remove %2$s` against another member")
                 .formatted(name, other.hex());
     }
 

@@ -1,16 +1,26 @@
 package turtlelab.node.discovery;
 
-/** How a node may start. */
+/**
+ * A decision on how a node starts.
+ */
 public sealed interface BootstrapDecision {
-    /** It has started before; what it was told about the cluster does not count any more. */
+    /**
+ * The node has started before; the bootstrap flags are ignored.
+ */
     record Restart(Identity identity) implements BootstrapDecision {}
 
-    /** It is one of the first members of a new cluster. */
+    /**
+ * The node is an initial member of a new cluster.
+ */
     record Found(Identity identity) implements BootstrapDecision {}
 
-    /** It was added to a running cluster and takes everything from there. */
+    /**
+ * The node was added to a running cluster and replicates its state from there.
+ */
     record Join(Identity identity) implements BootstrapDecision {}
 
-    /** It must not start. */
+    /**
+ * The node must not start.
+ */
     record Refused(String reason) implements BootstrapDecision {}
 }

@@ -3,15 +3,15 @@ package turtlelab.node.discovery;
 import turtlelab.node.base.UrlSet;
 
 /**
- * What a node was told about the cluster it starts or joins; counts only while its data dir is
- * empty.
- *
- * @param list {@code name=url,...} as written; read only when needed, as in etcd
- * @param existing whether the cluster is said to exist already
+ * The flags that describe the cluster to bootstrap or join; used only with an empty data dir.
+ * @param list the raw {@code name=url,...}, parsed only when needed, as in etcd
+ * @param existing whether the initial cluster state is "existing"
  */
 public record BootstrapFlags(
         String name, UrlSet advertisedPeerUrls, InitialList list, boolean existing) {
 
-    /** The list of first members as written, and the token that sets equal lists apart. */
+    /**
+ * The raw initial member list, and the token that distinguishes clusters with equal lists.
+ */
     public record InitialList(String text, String token) {}
 }

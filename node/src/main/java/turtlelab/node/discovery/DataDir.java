@@ -11,8 +11,7 @@ import java.util.Set;
 import turtlelab.node.base.DirectoryLock;
 
 /**
- * The directory that holds everything durable of one node. While open it is locked against every
- * other process, and nobody but its owner may look into it.
+ * A node's data directory. It is accessible only to its owner, and locked while open.
  */
 public final class DataDir implements AutoCloseable {
     private static final Set<PosixFilePermission> OWNER_ONLY =
@@ -31,7 +30,9 @@ public final class DataDir implements AutoCloseable {
         this.lock = lock;
     }
 
-    /** The directory is in use, or no directory at all. Carries what to tell the user. */
+    /**
+ * An exception for a directory that cannot be used, with a message for the user.
+ */
     public static final class Unusable extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -41,10 +42,9 @@ public final class DataDir implements AutoCloseable {
     }
 
     /**
-     * Creates the directory if need be, closes it to others, and locks it.
-     *
-     * @throws Unusable when another process uses it, it is a file, or it is etcd's
-     */
+ * Creates the directory if needed, restricts it to its owner, and locks it.
+ * @throws Unusable if another process uses it, it is a file, or it is etcd's
+ */
     public static DataDir open(Path path) throws IOException {
         var member = path.resolve("member");
         if (Files.exists(path) && !Files.isDirectory(path)) {
@@ -70,7 +70,9 @@ public final class DataDir implements AutoCloseable {
         return new DataDir(path, lock.get());
     }
 
-    /** Before anything is made or changed in it. */
+    /**
+ * Rejects a data dir of etcd, before anything in it is changed.
+ */
     private static void refuseEtcds(Path path, Path member) throws Unusable {
         var database = member.resolve("snap").resolve("db");
         if (Files.exists(database) && !Files.exists(member.resolve("state.mv"))) {
@@ -83,9 +85,8 @@ public final class DataDir implements AutoCloseable {
     }
 
     /**
-     * etcd would take our log for a damaged one of its own, which its newer versions mend by
-     * cutting it off. A file where it wants a folder stops it before that.
-     */
+ * etcd would treat this WAL as its own damaged one, which newer versions repair by truncating it. A file where etcd expects a directory makes it fail first.
+ */
     private static void keepEtcdOut(Path member) {
         try {
             Files.writeString(member.resolve("snap"), NOT_FOR_ETCD, StandardOpenOption.CREATE_NEW);
@@ -103,12 +104,16 @@ public final class DataDir implements AutoCloseable {
         return path.resolve("member");
     }
 
-    /** Who the node was when it first started here. */
+    /**
+ * The identity stored at the first start.
+ */
     public Optional<Identity> identity() throws IOException {
         return IdentityFile.read(member().resolve("identity"));
     }
 
-    /** Notes for ever who the node is; durable on return. */
+    /**
+ * Stores the node's permanent identity; durable on return.
+ */
     public void identify(Identity identity) throws IOException {
         IdentityFile.write(member().resolve("identity"), identity);
         keepEtcdOut(member());

@@ -6,47 +6,64 @@ import turtlelab.join.elastic.JoinRequest;
 import turtlelab.join.registry.DiscoveryUrl;
 import turtlelab.join.srv.SrvCluster;
 
-/** Where a node that has never started finds the first members of its cluster. */
+/**
+ * The method by which a new node finds the initial members of its cluster.
+ */
 public sealed interface Finding {
-    /** It was given the list. */
+    /**
+ * A static member list.
+ */
     record Listed() implements Finding {}
 
-    /** A place that lists members. */
+    /**
+ * A method that queries an external source for the members.
+ */
     sealed interface Meeting extends Finding {}
 
-    /** They meet at a discovery service. */
+    /**
+ * A discovery service.
+ */
     record AtService(DiscoveryUrl url) implements Meeting {}
 
-    /** They meet in the v3 keys of a running cluster: client URLs, and the token. */
+    /**
+ * Discovery through the v3 keys of a running cluster, given its client URLs and a token.
+ */
     record AtKeys(List<String> endpoints, String token) implements Meeting {
         public AtKeys {
             endpoints = List.copyOf(endpoints);
         }
 
-        /** The place, for people. */
+        /**
+ * Describes the source for messages.
+ */
         public String where() {
             return "token %s at %s".formatted(token, String.join(",", endpoints));
         }
     }
 
-    /** They are listed in DNS. */
+    /**
+ * DNS SRV records.
+ */
     record InDns(SrvCluster.Question question, Patience patience) implements Meeting {}
 
-    /** Client URLs of running members; nothing is founded here. */
+    /**
+ * Client URLs of running members; never bootstraps a new cluster.
+ */
     record AtSeeds(List<String> clientUrls) implements Meeting {
         public AtSeeds {
             clientUrls = List.copyOf(clientUrls);
         }
     }
 
-    /** It may join at any time of a cluster's life, by a strategy. */
+    /**
+ * Joining by a strategy, which also works when the cluster is already running.
+ */
     record Elastic(Meeting meeting, JoinRequest.Manner manner, JoinRequest.Limits limits)
             implements Finding {}
 
     /**
-     * How long to wait for DNS to be whole.
-     *
-     * @param expected members; 0 to take whatever is there
-     */
+ * How long to wait for DNS to list all members.
+ * @param expected the member count; 0 accepts any
+ */
     record Patience(int expected, Duration limit) {}
 }

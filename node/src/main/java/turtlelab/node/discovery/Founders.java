@@ -1,10 +1,16 @@
 package turtlelab.node.discovery;
 
-/** What looking for the first members of a cluster led to. */
+/**
+ * The result of discovering the initial members of a cluster.
+ */
 public sealed interface Founders {
-    /** With these a node may decide how to start. */
+    /**
+ * The bootstrap flags, completed with the discovered members.
+ */
     record Known(BootstrapFlags flags) implements Founders {}
 
-    /** It cannot start; the reason may have several lines. */
+    /**
+ * The node cannot start; the reason may have several lines.
+ */
     record Refused(String reason) implements Founders {}
 }

@@ -6,11 +6,9 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Peer;
 
 /**
- * Who a node is, for ever: decided once, written before anything else, never changed.
- *
- * @param name at that time; names may change later
- * @param founders the members that the log of a new cluster begins with; empty on a node that
- *     joined, since that one takes the log from the others
+ * A node's permanent identity, written once before any other data.
+ * @param name the name at the first start; it may change later
+ * @param founders the members that a new cluster's log begins with; empty on a node that joined, which replicates the log from its peers
  */
 public record Identity(ClusterId cluster, MemberId member, String name, List<Peer> founders) {
     public Identity {

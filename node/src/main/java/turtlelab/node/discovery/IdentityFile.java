@@ -56,8 +56,8 @@ final class IdentityFile {
     }
 
     /**
-     * The identity; empty when there is no file. Throws when there is one that cannot be trusted.
-     */
+ * Reads the identity; empty if there is no file. Throws if the file is damaged.
+ */
     static Optional<Identity> read(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
@@ -89,11 +89,11 @@ final class IdentityFile {
         var end = text.lastIndexOf("crc32c ");
         var body = text.substring(0, Math.max(end, 0));
         if (end < 0 || !text.substring(end + 7).strip().equals(checksum(body))) {
-            throw new IllegalArgumentException("its checksum does not fit");
+            throw new IllegalArgumentException("checksum mismatch");
         }
         var lines = body.lines().toList();
         if (!lines.getFirst().equals(HEAD)) {
-            throw new IllegalArgumentException("unknown form " + lines.getFirst());
+            throw new IllegalArgumentException("unknown format " + lines.getFirst());
         }
         return new Identity(
                 ClusterId.ofHex(value(lines.get(1), "cluster ")),

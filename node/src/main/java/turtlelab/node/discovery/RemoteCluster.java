@@ -7,9 +7,13 @@ import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/** The port to members that may already run: what they say about the cluster. */
+/**
+ * A client that fetches cluster information from peers that may already be running.
+ */
 public interface RemoteCluster {
-    /** For who makes a cluster without asking anybody. */
+    /**
+ * A client that contacts no peer.
+ */
     RemoteCluster NOBODY =
             new RemoteCluster() {
                 @Override
@@ -24,17 +28,20 @@ public interface RemoteCluster {
             };
 
     /**
-     * The answer of the first that gives one; empty when none does. Who listens is given about
-     * eight seconds, since a busy member is not a dead one.
-     */
+ * Returns the first response, if any. A peer that accepts the connection gets about eight seconds, since it may just be busy.
+ */
     Optional<Picture> ask(List<HttpUrl> peers);
 
-    /** The answers of all that give one, with the same patience. */
+    /**
+ * Returns all responses, with the same timeout.
+ */
     List<Picture> askAll(List<HttpUrl> peers);
 
     /** A cluster as one of its members sees it. */
     record Picture(ClusterId cluster, List<MemberInfo> members) {
-        /** Whether this member has ever started: then it has told where it serves clients. */
+        /**
+ * Whether the member has ever started, as shown by its published client URLs.
+ */
         boolean hasSeenRun(MemberId id) {
             return members.stream()
                     .anyMatch(it -> it.id().equals(id) && !it.clientUrls().isEmpty());

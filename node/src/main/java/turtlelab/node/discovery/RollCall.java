@@ -12,12 +12,10 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
- * The members of a running cluster, called by the list that a newcomer was given. They are known by
- * their URLs alone.
- *
- * @param listed those that it has, by the names it gives them
- * @param unlisted members that it lacks
- * @param strangers whom it has, though they are no members
+ * A comparison, by peer URL, of a running cluster's members with a joining node's member list.
+ * @param listed matched members, by their name in the list
+ * @param unlisted members missing from the list
+ * @param strangers list entries that are not members
  */
 record RollCall(
         Map<String, MemberInfo> listed, List<MemberInfo> unlisted, Map<String, UrlSet> strangers) {
@@ -27,7 +25,7 @@ record RollCall(
                 new RollCall(
                         new HashMap<>(), new ArrayList<>(members), new TreeMap<>(list.members()));
         call.cross(UrlSet::equals);
-        call.cross((a, b) -> comparison.difference(a, b).isEmpty()); // asks the resolver
+        call.cross((a, b) -> comparison.difference(a, b).isEmpty()); // uses DNS
         return call;
     }
 
@@ -51,7 +49,9 @@ record RollCall(
         return Optional.ofNullable(listed.get(name)).orElseThrow();
     }
 
-    /** How list and cluster differ, in one line with etcd's words last; empty when they agree. */
+    /**
+ * Describes the mismatch in one line that ends with etcd's error; empty if there is none.
+ */
     Optional<String> difference() {
         if (unlisted.isEmpty() && strangers.isEmpty()) {
             return Optional.empty();
@@ -74,11 +74,13 @@ record RollCall(
                 : "lacks the member %s=%s".formatted(member.name(), urls);
     }
 
-    /** Who is too many was most likely forgotten when members were added. */
+    /**
+ * Describes an extra entry, most likely caused by a missing {@code member add}.
+ */
     private String having(Map.Entry<String, UrlSet> stranger) {
         var name = stranger.getKey();
         var urls = stranger.getValue();
-        return "has %s=%s, which is no member".formatted(name, urls)
+        return "has %s=%s, which is not a member".formatted(name, urls)
                 + (unlisted.isEmpty()
                         ? ": run `etcdctl member add %s --peer-urls=%s` first".formatted(name, urls)
                         : "");

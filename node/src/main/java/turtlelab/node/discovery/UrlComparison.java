@@ -7,8 +7,7 @@ import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
 
 /**
- * Whether two sets of URLs mean the same ports: by text, or after asking the resolver for the
- * hosts.
+ * A comparison of two URL sets, as text or after resolving their hosts.
  */
 public final class UrlComparison {
     private final Resolver resolver;
@@ -17,13 +16,19 @@ public final class UrlComparison {
         this.resolver = resolver;
     }
 
-    /** The port to name resolution; may block, and has its own deadline. */
+    /**
+ * A host name resolver. It may block, and has its own deadline.
+ */
     public interface Resolver {
-        /** The first address behind a host; empty when there is none. */
+        /**
+ * Returns the host's first address, if any.
+ */
         Optional<String> address(String host);
     }
 
-    /** How the sets differ, in etcd's words; empty when they mean the same. */
+    /**
+ * Returns etcd's message for the difference; empty if the sets are equivalent.
+ */
     public Optional<String> difference(UrlSet a, UrlSet b) {
         if (a.urls().size() != b.urls().size()) {
             return Optional.of("len(" + quoted(a) + ") != len(" + quoted(b) + ")");

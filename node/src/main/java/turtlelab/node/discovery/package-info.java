@@ -1,4 +1,6 @@
-/** Finding the first members: the static list, and the decision how a node may start. */
+/**
+ * Cluster bootstrap: the initial members, the data dir and the decision on how a node starts.
+ */
 @NullMarked
 package turtlelab.node.discovery;
 

@@ -7,7 +7,9 @@ import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.tls.PortTls;
 
-/** Where to listen: in plain text, under TLS, or both at one address. Port 0 takes any free one. */
+/**
+ * The listen addresses of a port: plaintext, TLS, or both at one address. Port 0 picks a free port.
+ */
 public record Addresses(List<SocketAddress> plain, List<SocketAddress> secure, PortTls tls) {
     public Addresses {
         plain = List.copyOf(plain);
@@ -19,7 +21,9 @@ public record Addresses(List<SocketAddress> plain, List<SocketAddress> secure, P
         this(List.copyOf(plain), List.of(), PortTls.NONE);
     }
 
-    /** Each as its scheme says. */
+    /**
+ * Sorts URLs into plaintext and TLS by their scheme.
+ */
     public static Addresses of(UrlSet urls, PortTls tls) {
         return new Addresses(resolved(urls, false), resolved(urls, true), tls);
     }
@@ -36,7 +40,9 @@ public record Addresses(List<SocketAddress> plain, List<SocketAddress> secure, P
                 .toList();
     }
 
-    /** Whether anybody gets in without a certificate. */
+    /**
+ * Whether a client can connect without a certificate.
+ */
     public boolean admitStrangers() {
         return !plain.isEmpty() || !tls.demandsCertificates();
     }

@@ -1,7 +1,6 @@
 package turtlelab.node.front;
 
 /**
- * A protocol and who speaks it. Doors are asked in order; the first that says yes gets the
- * connection.
+ * A protocol matcher and the server for that protocol. The first matching route gets the connection.
  */
 public record Door(Matcher matcher, Receiver receiver) {}

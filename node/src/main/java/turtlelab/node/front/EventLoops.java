@@ -9,19 +9,24 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** The threads of a server behind a {@link Door}. They leave no connection open when they stop. */
+/**
+ * The Netty event loops of a server behind a {@link Door}. They close all connections on stop.
+ */
 public final class EventLoops extends MultiThreadIoEventLoopGroup {
     private static final int THREADS = 2;
     private static final int STOP_MILLIS = 150;
 
     /**
-     * @param name what the threads are called after
-     */
+ * 
+ * @param name the thread name prefix
+ */
     public EventLoops(String name) {
         super(THREADS, new DefaultThreadFactory(name, true), NioIoHandler.newFactory());
     }
 
-    /** Ends all connections and the threads, and waits a moment for that. */
+    /**
+ * Closes all connections, stops the threads, and waits briefly for them.
+ */
     public void stop() throws InterruptedException {
         shutdownGracefully(0, STOP_MILLIS, TimeUnit.MILLISECONDS)
                 .await(2L * STOP_MILLIS, TimeUnit.MILLISECONDS);
@@ -30,7 +35,7 @@ public final class EventLoops extends MultiThreadIoEventLoopGroup {
     @Override
     protected IoEventLoop newChild(Executor executor, IoHandlerFactory sockets, Object... args) {
         return new SingleThreadIoEventLoop(this, executor, sockets) {
-            // Netty's own loop forgets its sockets if the stop comes while it runs a task.
+            // Netty's own loop leaks its sockets if it is stopped while running a task.
             @Override
             protected void run() {
                 super.run();

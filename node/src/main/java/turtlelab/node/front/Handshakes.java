@@ -20,9 +20,7 @@ import turtlelab.node.tls.Line;
 import turtlelab.node.tls.Tunnel;
 
 /**
- * The door for TLS, with all other doors behind it once more. Each handshake has a virtual thread,
- * from the client's first bytes until a door knows what he speaks, and the sniffer's deadline. When
- * too many are under way the oldest goes.
+ * The route for TLS, which matches the other routes against the decrypted bytes. Each handshake runs on a virtual thread until its protocol is detected, within the sniffer's timeout. If too many are in progress, the oldest is closed.
  */
 final class Handshakes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Handshakes.class);
@@ -30,7 +28,9 @@ final class Handshakes implements AutoCloseable {
     private static final Matcher NO_TLS =
             seen -> TLS.look(seen) == Verdict.NO ? Verdict.YES : Verdict.NO;
 
-    /** Of the heap for each: several times what one takes. */
+    /**
+ * The heap budget per handshake: several times its actual use.
+ */
     private static final int BYTES_EACH = 256 << 10;
 
     private static final long MOST_HEAP = 1L << 30;
@@ -47,7 +47,9 @@ final class Handshakes implements AutoCloseable {
         this.most = Math.min(port.limits().connections(), Heap.part(1, MOST_HEAP) / BYTES_EACH);
     }
 
-    /** What may be spoken at an address; who speaks the other is told of in the log. */
+    /**
+ * The routes of an address. A client that uses the wrong scheme is logged and rejected.
+ */
     List<Door> doorsAt(SocketAddress address) {
         var all =
                 new ArrayList<>(
@@ -112,7 +114,7 @@ final class Handshakes implements AutoCloseable {
                             });
             Sniffer.drop(socket);
         } catch (RuntimeException e) {
-            LOG.error("A handshake failed by a bug; its connection is closed", e);
+            LOG.error("internal error in a TLS handshake; closing the connection", e);
             Sniffer.drop(socket);
         } finally {
             deadline.cancel(false);
@@ -134,12 +136,14 @@ final class Handshakes implements AutoCloseable {
         }
     }
 
-    /** To close with bytes unread would reset the connection, and he would not read why. */
+    /**
+ * Closing with unread bytes would reset the connection before the client reads the TLS alert.
+ */
     private static void hearOut(SocketChannel socket) {
         try {
             socket.shutdownOutput();
             Channels.newInputStream(socket).skipNBytes(BYTES_EACH);
-        } catch (IOException _) { // he has gone
+        } catch (IOException _) { // the client disconnected
             return;
         }
     }

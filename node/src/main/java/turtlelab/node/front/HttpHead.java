@@ -3,10 +3,7 @@ package turtlelab.node.front;
 import java.nio.ByteBuffer;
 
 /**
- * Recognises HTTP/1: a method, a blank, and so on up to the empty line that ends the head. Waiting
- * for the whole head puts it under the sniffer's deadline, so that a client that sends a byte now
- * and then never gets as far as the HTTP server. A head as long as the limit passes; the server
- * reads the rest.
+ * A matcher for HTTP/1: a method, a space, and so on up to the empty line after the headers. Waiting for all headers keeps them under the sniffer's timeout, so a slow client never reaches the HTTP server. Headers that reach the size limit match; the server reads the rest.
  */
 final class HttpHead implements Matcher {
     private static final int LONGEST_METHOD = 32;

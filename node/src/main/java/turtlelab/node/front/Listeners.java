@@ -15,9 +15,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.base.Time;
 
 /**
- * The listening sockets of a port, in the sniffer's selector. When connections cannot be taken, as
- * when the process has too many files open, they wait in the kernel for a while: to ask at once and
- * again would take a whole processor, and none becomes free by it. Used by the sniffer's thread.
+ * An acceptor for a port's listening sockets, in the sniffer's selector. When accept fails, as with too many open files, it backs off and leaves connections in the kernel backlog: retrying at once would only spin a CPU. Used by the sniffer's thread.
  */
 final class Listeners {
     private static final Logger LOG = LoggerFactory.getLogger(Listeners.class);
@@ -37,7 +35,9 @@ final class Listeners {
         }
     }
 
-    /** Takes connections that have come to the key's socket; the others have their turn, too. */
+    /**
+ * Accepts a bounded batch of connections, so that other sockets are not starved.
+ */
     void accept(SelectionKey key, Consumer<SocketChannel> arrived) {
         if (!(key.channel() instanceof ServerSocketChannel socket)) {
             throw new IllegalArgumentException("no listening socket: " + key.channel());
@@ -51,7 +51,7 @@ final class Listeners {
                 arrived.accept(prepared(channel));
             }
         } catch (IOException e) {
-            LOG.warn("{} takes no connections for now: {}", address(socket), e.getMessage());
+            LOG.warn("{} temporarily cannot accept connections: {}", address(socket), e.getMessage());
             rest();
         }
     }
@@ -83,7 +83,9 @@ final class Listeners {
         restEnds = time.deadline(REST);
     }
 
-    /** Ends a rest that is over; returns how long the selector may wait for that, 0 for ever. */
+    /**
+ * Ends an expired backoff; returns the select timeout until it expires, 0 for none.
+ */
     long millisToNextTry() {
         if (!resting) {
             return 0;

@@ -8,7 +8,9 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.util.Locale;
 
-/** Opens listening sockets, and says in etcd's words why one cannot be opened. */
+/**
+ * A factory for listening sockets that reports failures with etcd's messages.
+ */
 final class ListeningSocket {
     static final int BACKLOG = 4096;
 

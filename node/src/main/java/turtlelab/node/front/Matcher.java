@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Recognises a protocol by the first bytes a client sends. Pure; called again with each new byte.
+ * A matcher that recognises a protocol by a client's first bytes. Stateless; called after each read.
  */
 @FunctionalInterface
 public interface Matcher {
@@ -14,16 +14,14 @@ public interface Matcher {
             startsWith("PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(StandardCharsets.US_ASCII));
 
     /**
-     * Judges what has arrived.
-     *
-     * @param seen everything so far, from its position to its limit; never empty, not to be moved
-     */
+ * Matches the bytes received so far.
+ * @param seen the bytes from position to limit; never empty, and its position must not change
+ */
     Verdict look(ByteBuffer seen);
 
     /**
-     * HTTP/1 requests that begin with one of these texts, such as {@code GET /v2/}. Waits for the
-     * whole head, as HTTP/1's own door does.
-     */
+ * Matches HTTP/1 requests with one of these prefixes, such as {@code GET /v2/}, once all headers have arrived.
+ */
     static Matcher http(List<String> openings) {
         var starts =
                 openings.stream()

@@ -24,8 +24,9 @@ public final class NettyHandoff extends AbstractServerChannel implements Receive
     private volatile boolean open = true;
 
     /**
-     * @param greeting is shown each connection once its handlers are there, before they are read to
-     */
+ * 
+ * @param greeting called for each connection after its handlers are added, before the first read
+ */
     public NettyHandoff(Consumer<Channel> greeting) {
         this.greeting = greeting;
     }
@@ -69,7 +70,7 @@ public final class NettyHandoff extends AbstractServerChannel implements Receive
 
     @Override
     protected void doBeginRead() {
-        // Connections come in by take().
+        // Connections are handed in, not read from a socket.
     }
 
     @Override

@@ -3,9 +3,8 @@ package turtlelab.node.front;
 import turtlelab.node.base.Time;
 
 /**
- * A port to be opened.
- *
- * @param name what its threads are called after, such as {@code client} or {@code peer}
+ * The configuration of a port.
+ * @param name the thread name prefix, such as {@code client} or {@code peer}
  */
 public record Port(String name, Addresses addresses, SnifferLimits limits, Time time) {
 

@@ -12,12 +12,7 @@ import turtlelab.node.base.Closer;
 import turtlelab.node.front.http.HttpServer;
 
 /**
- * A port of the node: one or more listening sockets on which several protocols are spoken. Each
- * connection is looked at once and handed, as a raw socket, to the {@link Door} that knows it; what
- * remains is HTTP/1 and goes to Javalin. Each side owns the real socket: nothing is proxied or
- * copied.
- *
- * <p>The servers behind the doors must be ready before the front opens, and close after it.
+ * A multiplexer that serves several protocols on the listening sockets of one port, like etcd's cmux. Each connection is sniffed once and handed to the matching {@link Door}; other HTTP/1 goes to Javalin. Each server owns the raw socket: nothing is proxied or copied. <p>The routes' servers must be ready before the multiplexer opens, and close after it.
  */
 public final class PortFront implements AutoCloseable {
     private final List<InetSocketAddress> addresses;
@@ -61,7 +56,9 @@ public final class PortFront implements AutoCloseable {
         }
     }
 
-    /** Where this port really listens for TCP, in the order asked for. */
+    /**
+ * The bound TCP addresses, in the configured order.
+ */
     public List<InetSocketAddress> addresses() {
         return addresses;
     }

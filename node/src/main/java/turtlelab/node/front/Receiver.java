@@ -7,9 +7,8 @@ import turtlelab.node.tls.Line;
 @FunctionalInterface
 public interface Receiver {
     /**
-     * Takes a connection over, and with it the duty to close it.
-     *
-     * @throws IOException when the server cannot take it; the caller then closes it
-     */
+ * Takes ownership of a connection.
+ * @throws IOException if the server cannot accept it; the caller then closes it
+ */
     void take(Line line) throws IOException;
 }

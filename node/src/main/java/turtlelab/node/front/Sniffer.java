@@ -19,14 +19,7 @@ import turtlelab.node.base.Time;
 import turtlelab.node.tls.Line;
 
 /**
- * Takes connections, and reads the first bytes of each until a {@link Door} says that it knows the
- * protocol; then hands the raw socket over: no proxy, no copy. One thread, one selector, for all
- * addresses of a port.
- *
- * <p>A connection is closed when no door can know it, when it is silent or slow for longer than the
- * limits allow, or when too many are undecided: then the oldest goes. So a client that never says
- * what it wants costs a socket and at most a few kilobytes, for ten seconds, and nobody else
- * anything.
+ * A selector loop that accepts connections, reads their first bytes until a {@link Door} matches, and hands over the raw socket. One thread serves all addresses of a port. <p>A connection is closed if no route can match, if it times out, or if it is the oldest of too many pending ones. So a silent client costs one socket and a few kilobytes for ten seconds, and does not delay other clients.
  */
 final class Sniffer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Sniffer.class);
@@ -55,10 +48,9 @@ final class Sniffer implements AutoCloseable {
     }
 
     /**
-     * Starts to take connections.
-     *
-     * @param sockets which listen, each with its doors in order; closed with it
-     */
+ * Starts accepting.
+ * @param sockets the listening sockets, each with its ordered routes; closed with the sniffer
+ */
     static Sniffer start(Port port, Map<ServerSocketChannel, List<Door>> sockets)
             throws IOException {
         var sniffer = new Sniffer(port, sockets);
@@ -75,7 +67,7 @@ final class Sniffer implements AutoCloseable {
                 dropLate();
             }
         } catch (IOException e) {
-            LOG.error("The selector failed; this port takes no further connections", e);
+            LOG.error("the selector failed; this port no longer accepts connections", e);
         } finally {
             closing = true;
             sockets.keySet().forEach(Sniffer::drop);
@@ -98,7 +90,9 @@ final class Sniffer implements AutoCloseable {
         selector.selectedKeys().clear();
     }
 
-    /** Most clients have spoken by now: it is looked before going through the selector. */
+    /**
+ * Reads before registering with the selector, since most clients have already sent data.
+ */
     private void admit(SocketChannel channel, List<Door> doors) {
         var arrival = new Undecided(channel, doors, time.deadline(limits.patience()));
         if (!examine(arrival)) {
@@ -127,9 +121,8 @@ final class Sniffer implements AutoCloseable {
     }
 
     /**
-     * Reads and judges. Returns whether the connection is done with here: to be handed over, or
-     * closed.
-     */
+ * Reads and matches. Returns whether the connection was matched or closed.
+ */
     private boolean examine(Undecided connection) {
         try {
             boolean open = connection.read(connection.channel()::read, scratch);
@@ -141,9 +134,9 @@ final class Sniffer implements AutoCloseable {
                 return false;
             }
         } catch (IOException e) {
-            LOG.debug("A client left before it said what it speaks", e);
+            LOG.debug("a client disconnected before its protocol was detected", e);
         } catch (RuntimeException e) {
-            LOG.error("A matcher failed by a bug; its connection is closed", e);
+            LOG.error("internal error in a protocol matcher; closing the connection", e);
         }
         drop(connection.channel());
         return true;
@@ -200,7 +193,7 @@ final class Sniffer implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            LOG.debug("Closing a socket failed; it is gone either way", e);
+            LOG.debug("failed to close a socket", e);
         }
     }
 

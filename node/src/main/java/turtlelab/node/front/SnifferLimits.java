@@ -3,11 +3,10 @@ package turtlelab.node.front;
 import java.time.Duration;
 
 /**
- * What an undecided connection may cost.
- *
+ * The limits on connections whose protocol is not yet known.
  * @param bytes longest prefix kept per connection
- * @param connections how many may be undecided at once; one more closes the oldest
- * @param patience how long a client may take to show what it speaks
+ * @param connections how many may be pending at once; one more closes the oldest
+ * @param patience the timeout for detecting the protocol
  */
 public record SnifferLimits(int bytes, int connections, Duration patience) {
     public static final SnifferLimits STANDARD =

@@ -15,8 +15,7 @@ import java.util.Locale;
 import turtlelab.join.base.Reason;
 
 /**
- * A Unix socket that listens, and whose file goes when it is closed. The file that a killed node
- * has left is replaced; any other file, and a socket at which somebody listens, is left alone.
+ * A listening Unix socket whose file is deleted on close. A stale socket file of a killed node is replaced; any other file, and a socket in use, is left alone.
  */
 record SocketFile(ServerSocketChannel socket, Path file) implements AutoCloseable {
     private static final int TYPE_BITS = 0xF000;
@@ -47,14 +46,16 @@ record SocketFile(ServerSocketChannel socket, Path file) implements AutoCloseabl
         }
         int mode = (int) Files.getAttribute(file, "unix:mode", LinkOption.NOFOLLOW_LINKS);
         if ((mode & TYPE_BITS) != SOCKET_TYPE) {
-            throw new SocketException("a file that is no socket has this name; choose another");
+            throw new SocketException("the file exists and is not a socket; choose another path");
         }
         if (isDeserted(address)) {
             Files.deleteIfExists(file);
         }
     }
 
-    /** Without waiting: a server that stands still has its socket all the same. */
+    /**
+ * Probes without blocking, since a paused server still owns its socket.
+ */
     private static boolean isDeserted(UnixDomainSocketAddress address) throws IOException {
         try (var knock = SocketChannel.open(StandardProtocolFamily.UNIX)) {
             knock.configureBlocking(false);
@@ -70,7 +71,7 @@ record SocketFile(ServerSocketChannel socket, Path file) implements AutoCloseabl
         if (text.contains("too long")) {
             return "the path is too long for a socket; keep it below 100 bytes";
         }
-        return text.contains("no such file") ? text + "; make its folder first" : text;
+        return text.contains("no such file") ? text + "; create its directory first" : text;
     }
 
     @Override

@@ -50,12 +50,16 @@ final class Undecided {
         return count >= 0;
     }
 
-    /** The door that knows this protocol; empty while more bytes are needed. */
+    /**
+ * The matching route; empty while more bytes are needed.
+ */
     Optional<Door> door() {
         return doors.stream().filter(door -> look(door) == Verdict.YES).findFirst();
     }
 
-    /** Whether no door can ever say yes. */
+    /**
+ * Whether no route can match any more.
+ */
     boolean isHopeless(int limit) {
         return seen.length >= limit
                 || (seen.length > 0 && doors.stream().allMatch(door -> look(door) == Verdict.NO));
@@ -65,7 +69,9 @@ final class Undecided {
         return seen.length == 0 ? Verdict.NEED_MORE : door.matcher().look(prefix());
     }
 
-    /** A socket, or what decrypts it. */
+    /**
+ * A socket or a TLS connection.
+ */
     interface Source {
         int read(ByteBuffer into) throws IOException;
     }

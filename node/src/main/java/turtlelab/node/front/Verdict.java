@@ -1,6 +1,8 @@
 package turtlelab.node.front;
 
-/** What a look at the first bytes of a connection says about one protocol. */
+/**
+ * The result of matching a connection's first bytes against one protocol.
+ */
 public enum Verdict {
     YES,
     NO,

@@ -1,5 +1,5 @@
 /**
- * The socket hand-off: one listening socket, several protocols, told apart by their first bytes.
+ * Connection multiplexing: several protocols on one socket, detected by their first bytes.
  */
 @NullMarked
 package turtlelab.node.front;

@@ -1,8 +1,12 @@
 package turtlelab.node.grpc;
 
-/** The level of etcd's API that this node speaks. */
+/**
+ * The version of etcd's API that this node implements.
+ */
 public final class ApiLevel {
-    /** What {@code /version} and Status tell clients, who choose their dialect by it. */
+    /**
+ * The version in {@code /version} and Status, by which clients select features.
+ */
     public static final String SERVER = "3.4.23";
 
     private ApiLevel() {}

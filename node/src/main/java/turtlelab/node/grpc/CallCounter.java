@@ -5,7 +5,9 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;
 
-/** How often one call was started, and how it ended. Safe from any thread. */
+/**
+ * The counters of one gRPC method: calls, messages and status codes. Thread-safe.
+ */
 public final class CallCounter {
     private final LongAdder started = new LongAdder();
     private final LongAdder received = new LongAdder();
@@ -23,43 +25,59 @@ public final class CallCounter {
         return started.sum();
     }
 
-    /** Requests that came. */
+    /**
+ * Request messages received.
+ */
     public long received() {
         return received.sum();
     }
 
-    /** Answers that went out. */
+    /**
+ * Response messages sent.
+ */
     public long sent() {
         return sent.sum();
     }
 
-    /** How many ended so. */
+    /**
+ * Calls that ended with this code.
+ */
     public long handled(Status.Code code) {
         var count = handled.get(code);
         return count == null ? 0 : count.sum();
     }
 
-    /** How many ended with any error. */
+    /**
+ * Calls that ended with any error.
+ */
     public long failed() {
         return failed.sum();
     }
 
-    /** One more began. */
+    /**
+ * Counts a started call.
+ */
     public void start() {
         started.increment();
     }
 
-    /** One more request came. */
+    /**
+ * Counts a request message.
+ */
     public void receive() {
         received.increment();
     }
 
-    /** One more answer goes out. */
+    /**
+ * Counts a response message.
+ */
     public void send() {
         sent.increment();
     }
 
-    /** One ended so. */
+    /**
+ * Counts a finished call.
+ */
     public void end(Status.Code code) {
         var count = handled.get(code);
         if (count != null) {

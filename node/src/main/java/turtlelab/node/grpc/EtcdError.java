@@ -17,8 +17,7 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Rejection;
 
 /**
- * Every refusal of the v3 API in its wire form: gRPC status code and exact text. The gateway
- * derives its HTTP status from the code. The last few are our own, where etcd has no words.
+ * An error of the v3 API: its gRPC status code and exact text. The gateway derives the HTTP status from the code. A few have no equivalent in etcd.
  */
 public enum EtcdError {
     EMPTY_KEY(INVALID_ARGUMENT, "key is not provided"),
@@ -40,10 +39,10 @@ public enum EtcdError {
 
     NO_SPACE(RESOURCE_EXHAUSTED, "mvcc: database space exceeded"),
     TOO_MANY_REQUESTS(RESOURCE_EXHAUSTED, "too many requests"),
-    ANSWER_TOO_LARGE(RESOURCE_EXHAUSTED, "the answer does not fit; ask for less (a write is done)"),
+    ANSWER_TOO_LARGE(RESOURCE_EXHAUSTED, "response too large; request less (writes were applied)"),
     ANSWERS_CROWDED(
             RESOURCE_EXHAUSTED,
-            "too many large answers are under way; ask again later (a write is done)"),
+            "too many large responses in flight; retry later (writes were applied)"),
 
     MEMBER_EXISTS(FAILED_PRECONDITION, "member ID already exist"),
     PEER_URL_EXISTS(FAILED_PRECONDITION, "Peer URLs already exists"),
@@ -92,7 +91,9 @@ public enum EtcdError {
     NOT_ENOUGH_STARTED_MEMBERS(
             UNKNOWN, "re-configuration failed due to not enough started members"),
 
-    /** What etcd's own client, which serves locks and elections in it, says of a lost lease. */
+    /**
+ * The error for a lost lease from etcd's embedded client, which serves locks and elections.
+ */
     SESSION_EXPIRED(UNKNOWN.toStatus().withDescription("mutex: session is expired")),
     NO_LEASE_FOR_LOCK(UNKNOWN, "requested lease not found"),
     NO_LOCK_KEY(UNKNOWN, "key is not provided"),
@@ -102,7 +103,7 @@ public enum EtcdError {
     NOBODY_ELECTED(UNKNOWN.toStatus().withDescription("election: no leader")),
     NO_LEADER_FIELD(UNKNOWN.toStatus().withDescription("\"leader\" field must be provided")),
 
-    AUTH_BEGUN(UNAVAILABLE, "authentication was turned on; ask again"),
+    AUTH_BEGUN(UNAVAILABLE, "authentication was enabled; retry the request"),
     CHANGE_IN_PROGRESS(UNAVAILABLE, "another membership change is in progress"),
     TRANSFER_TIMED_OUT(UNAVAILABLE, "request timed out, leader transfer took too long"),
     INVALID_COMPARE(INVALID_ARGUMENT, "invalid compare in txn request"),
@@ -135,7 +136,9 @@ public enum EtcdError {
         return String.valueOf(status.getDescription());
     }
 
-    /** A refusal by the state's or a guard's rules. */
+    /**
+ * Maps a rejection by the state machine or a precondition check.
+ */
     public static EtcdError of(Rejection rejection) {
         return switch (rejection) {
             case EMPTY_KEY -> EMPTY_KEY;
@@ -182,7 +185,9 @@ public enum EtcdError {
         };
     }
 
-    /** A proposal that consensus did not take: it never happens. */
+    /**
+ * Maps a proposal that Raft rejected; it is never applied.
+ */
     public static EtcdError of(Refusal refusal) {
         return switch (refusal) {
             case NO_LEADER -> NO_LEADER;
@@ -195,12 +200,16 @@ public enum EtcdError {
         };
     }
 
-    /** A read point that was not found. */
+    /**
+ * Maps a failed ReadIndex.
+ */
     public static EtcdError of(Outcome.ReadPoint point) {
         return point.refusal().map(EtcdError::of).orElse(TIMED_OUT);
     }
 
-    /** An outcome that nobody knows: it may have happened. */
+    /**
+ * Maps an indeterminate outcome; the request may have been applied.
+ */
     public static EtcdError of(Outcome.Reason reason) {
         return switch (reason) {
             case TIMED_OUT -> TIMED_OUT;
@@ -208,7 +217,9 @@ public enum EtcdError {
         };
     }
 
-    /** A membership change that did not fit when its turn came. */
+    /**
+ * Maps a membership change that was invalid when it was applied.
+ */
     public static EtcdError of(ChangeRefusal refusal) {
         return switch (refusal) {
             case MEMBER_EXISTS -> MEMBER_EXISTS;

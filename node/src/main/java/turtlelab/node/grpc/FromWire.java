@@ -18,7 +18,9 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.OperationCheck;
 import turtlelab.node.state.kv.RangeOptions;
 
-/** Reads etcd's requests into operations. Transactions must have passed {@link TxnShape}. */
+/**
+ * A mapper from etcd's request messages to operations. Transactions must have passed {@link TxnShape}.
+ */
 final class FromWire {
     private static final int LEASE_FIELD = 8;
 
@@ -65,7 +67,7 @@ final class FromWire {
         try {
             UnsafeByteOperations.unsafeWriteTo(string, sink);
         } catch (IOException e) {
-            throw new UncheckedIOException("memory does not fail", e);
+            throw new UncheckedIOException("unexpected I/O error in an in-memory copy", e);
         }
         return Bytes.wrap(sink.array);
     }

@@ -5,7 +5,9 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Result;
 
-/** The header of every answer: which cluster, which member, at which revision, in which term. */
+/**
+ * A factory for response headers: cluster ID, member ID, revision and term.
+ */
 public final class Headers {
     private final Replica replica;
 
@@ -26,7 +28,9 @@ public final class Headers {
         return at(revision, replica.status().term());
     }
 
-    /** Of what a write came to: the revision it made, whatever has been written since. */
+    /**
+ * The header of a write, with the revision it created regardless of later writes.
+ */
     public ResponseHeader of(Outcome.Applied done) {
         return done.result() instanceof Result.Kv(var _, var revision)
                 ? at(revision, done.term())
@@ -38,7 +42,9 @@ public final class Headers {
         return at(replica.state().kv().revision());
     }
 
-    /** Etcd's cluster calls tell no revision. */
+    /**
+ * The header of Cluster calls, which have no revision in etcd.
+ */
     public ResponseHeader withoutRevision() {
         return at(0);
     }

@@ -32,10 +32,7 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.OperationCheck;
 
 /**
- * The calls of etcd's KV service: writes through {@link Replica#execute}, linearizable reads behind
- * a read point, serializable ones at once. Light answers are made on the thread that completes the
- * replica's future, which saves a hand-off; whatever may be large is read and written out by the
- * reading threads.
+ * The calls of etcd's KV service. Writes go through {@link Replica#execute}, linearizable reads wait for a ReadIndex, and serializable reads run at once. Small responses are built on the thread that completes the replica's future, saving a hand-off; potentially large ones on the reader threads.
  */
 final class KvCalls {
     private static final Outcome.ReadPoint HERE_AND_NOW =
@@ -163,7 +160,7 @@ final class KvCalls {
         if (applied.result() instanceof Result.Kv(var result, var revision)) {
             return message.apply(headers.at(revision, applied.term()), result);
         }
-        throw new IllegalStateException("a write was answered by " + applied.result());
+        throw new IllegalStateException("unexpected result of a write: " + applied.result());
     }
 
     private <A> CompletableFuture<Reply<A>> read(
@@ -190,7 +187,9 @@ final class KvCalls {
                                 .thenCompose(reply -> inTurn(share, reply, read)));
     }
 
-    /** Reads again as often as there is more room than before. */
+    /**
+ * Retries a read each time more response memory is granted.
+ */
     private <A> CompletableFuture<Reply<A>> inTurn(
             AnswerBudget.Share share, Reply<A> reply, Function<AnswerRoom, Reply<A>> read) {
         if (!(reply instanceof Reply.Failed<A>(var error)) || error != EtcdError.ANSWERS_CROWDED) {
@@ -202,7 +201,9 @@ final class KvCalls {
                         readers);
     }
 
-    /** Whatever becomes of a call: what is not sent holds nothing. */
+    /**
+ * Runs a call with a share of the response budget, which is released if the call fails.
+ */
     private <A> CompletableFuture<Reply<A>> holding(
             Function<AnswerBudget.Share, CompletableFuture<Reply<A>>> call) {
         var share = answers.share();

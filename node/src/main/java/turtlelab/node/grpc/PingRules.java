@@ -3,14 +3,10 @@ package turtlelab.node.grpc;
 import java.time.Duration;
 
 /**
- * How client and node make sure of each other over a silent connection (gRPC keepalive).
- *
- * @param minTime between two pings of a client; whoever pings oftener is sent away with {@code
- *     too_many_pings} ({@code --grpc-keepalive-min-time}, 0 for gRPC's five minutes)
- * @param interval of silence after which the node pings ({@code --grpc-keepalive-interval}, 0 for
- *     never)
- * @param timeout after which a client that does not answer counts as gone ({@code
- *     --grpc-keepalive-timeout}, 0 for never)
+ * The gRPC keepalive settings.
+ * @param minTime the minimum time between client pings; a faster client is disconnected with {@code too_many_pings} ({@code --grpc-keepalive-min-time}, 0 for gRPC's five minutes)
+ * @param interval the idle time before the node pings ({@code --grpc-keepalive-interval}, 0 for never)
+ * @param timeout how long a client has to respond ({@code --grpc-keepalive-timeout}, 0 for no limit)
  */
 public record PingRules(Duration minTime, Duration interval, Duration timeout) {
     /** etcd's defaults. */

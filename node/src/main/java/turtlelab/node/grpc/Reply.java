@@ -6,19 +6,24 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.Result;
 
-/** What a call comes to: a message, or one of etcd's refusals. */
+/**
+ * The result of a call: a response message or an etcd error.
+ */
 public sealed interface Reply<A> {
     /**
-     * Done.
-     *
-     * @param held until the message is sent, or nobody wants it any more
-     */
+ * A response.
+ * @param held its memory, reserved until it is sent or discarded
+ */
     record Ok<A>(A message, Held held) implements Reply<A> {}
 
-    /** Refused, or nobody knows; the error says which. */
+    /**
+ * A rejection or an indeterminate outcome, depending on the error.
+ */
     record Failed<A>(EtcdError error) implements Reply<A> {}
 
-    /** What came of a command, as a message or as etcd's refusal. */
+    /**
+ * Converts a command's outcome to a response or an error.
+ */
     static <A> Reply<A> of(Outcome outcome, Function<Outcome.Applied, A> message) {
         return switch (outcome) {
             case Outcome.Applied(Result.Refused(var rejection), _, _) -> refused(rejection);

@@ -4,16 +4,13 @@ import java.time.Duration;
 import turtlelab.node.base.HeapShares;
 
 /**
- * How much one request may ask for, and all of them together.
- *
+ * The limits on single requests and on all requests together.
  * @param maxTxnOps operations in a transaction ({@code --max-txn-ops})
- * @param maxRequestBytes size of a request that changes something ({@code --max-request-bytes})
- * @param answerBytes what all answers of the key space may hold together until they are sent
- * @param requestBytes what all large requests may hold together until they are answered, and all
- *     small ones as well
- * @param patience how long large ones wait for others
- * @param maxStreams gRPC calls open on one connection, 0 for any number ({@code
- *     --max-concurrent-streams})
+ * @param maxRequestBytes size of a write request ({@code --max-request-bytes})
+ * @param answerBytes the memory budget of all unsent KV responses
+ * @param requestBytes the memory budget of all large requests in progress, and separately of all small ones
+ * @param patience how long large requests and responses wait for memory
+ * @param maxStreams gRPC calls open on one connection, 0 for no limit ({@code --max-concurrent-streams})
  */
 public record RequestLimits(
         int maxTxnOps,
@@ -29,12 +26,16 @@ public record RequestLimits(
 
     private static final int TRANSPORT_OVERHEAD = 512 * 1024;
 
-    /** With what this process has for all. */
+    /**
+ * Uses the memory budgets derived from this process's heap.
+ */
     public RequestLimits(int maxTxnOps, int maxRequestBytes) {
         this(maxTxnOps, maxRequestBytes, HeapShares.ANSWERS, HeapShares.REQUESTS, PATIENCE);
     }
 
-    /** With any number of calls. */
+    /**
+ * Sets no limit on concurrent streams.
+ */
     public RequestLimits(
             int maxTxnOps,
             int maxRequestBytes,

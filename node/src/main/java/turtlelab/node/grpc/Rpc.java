@@ -13,10 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One unary call of the v3 API, told once for gRPC, gateway and metrics.
- *
+ * A unary call of the v3 API, defined once for gRPC, the gateway and metrics.
  * @param method etcd's own descriptor: names, message types
- * @param path where the JSON gateway has it, below {@code /v3}, such as {@code /kv/put}
+ * @param path the JSON gateway's path below {@code /v3}, such as {@code /kv/put}
  * @param call never blocks; its future completes within the request deadline
  */
 public record Rpc<Q extends Message, A extends Message>(
@@ -71,7 +70,7 @@ public record Rpc<Q extends Message, A extends Message>(
         if (cause instanceof RejectedExecutionException) {
             return EtcdError.TOO_MANY_REQUESTS;
         }
-        LOG.error("{} failed by a bug", method.getFullMethodName(), cause);
+        LOG.error("{} failed with an internal error", method.getFullMethodName(), cause);
         return EtcdError.INTERNAL;
     }
 }

@@ -15,7 +15,9 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.kv.KeyValue;
 import turtlelab.node.state.kv.KvResult;
 
-/** Writes results as etcd's answers; keys and values are shared, never copied. */
+/**
+ * A mapper from results to etcd's response messages. Keys and values are shared, never copied.
+ */
 public final class ToWire {
     private ToWire() {}
 
@@ -65,8 +67,8 @@ public final class ToWire {
     }
 
     /**
-     * An answer inside a transaction: its header tells the revision only, a nested one's nothing.
-     */
+ * A response inside a transaction. Its header has only the revision; a nested txn's is empty.
+ */
     private static ResponseOp nested(KvResult answer) {
         var op = ResponseOp.newBuilder();
         return switch (answer) {

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * What only the wire form of a transaction tells: unknown words, and whether its reads may be
- * stale.
+ * Checks that need a transaction's protobuf form: unknown enum values, and serializable reads.
  */
 final class TxnShape {
     /** The compare target that the library's enum does not know yet. */

@@ -39,7 +39,9 @@ import turtlelab.node.member.Members;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.auth.Demand;
 
-/** The v3 API as a table: every unary call, its path in the gateway, and who answers it. */
+/**
+ * A table of the v3 API's unary calls, with their gateway paths and handlers.
+ */
 public final class V3Calls {
     private final Guard guard;
     private final Replica replica;
@@ -52,10 +54,9 @@ public final class V3Calls {
     }
 
     /**
-     * All calls but those of the Auth service.
-     *
-     * @param readers runs what may be large; may reject when it has too much to do
-     */
+ * All calls but those of the Auth service.
+ * @param readers runs potentially large reads; may reject them when overloaded
+ */
     public static List<Rpc<?, ?>> of(
             Guard guard,
             Members members,
@@ -214,14 +215,18 @@ public final class V3Calls {
                         .answer(request, asker);
     }
 
-    /** The others are wanted on a member with wrong data too, to see that and to replace it. */
+    /**
+ * The other calls must work on a corrupt member, to diagnose and replace it.
+ */
     private static boolean tellsOfData(String path) {
         return !path.startsWith("/cluster/")
                 && !path.equals("/auth/authenticate")
                 && !path.startsWith("/maintenance/");
     }
 
-    /** A learner answers serializable ranges and Status only. */
+    /**
+ * A learner serves only serializable ranges and Status.
+ */
     private <Q extends Message, A extends Message> UsersCall<Q, A> unlessLearner(
             UsersCall<Q, A> call) {
         return (request, asker) -> {

@@ -27,7 +27,9 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.auth.Demand;
 import turtlelab.node.watch.Watches;
 
-/** The streaming calls of the v3 API as a table, each behind the guards that hold for all. */
+/**
+ * A table of the v3 API's streaming calls, wrapped in their common filters.
+ */
 public final class V3Streams {
     private final Guard guard;
     private final Replica replica;
@@ -36,7 +38,9 @@ public final class V3Streams {
     private final LeaderRequired leader;
     private final SoundData sound;
 
-    /** Streams behind these guards, which their owner ticks. */
+    /**
+ * Creates the table. The owner of the filters must tick them.
+ */
     public V3Streams(
             Guard guard, Lessor lessor, Queues queues, LeaderRequired leader, SoundData sound) {
         this.guard = guard;
@@ -52,8 +56,7 @@ public final class V3Streams {
         var snapshot = SnapshotStream.server(replica);
         var elections = new ElectionCalls(guard, queues);
         return List.of(
-                // The leader keeps leases alive: nothing of this copy is shown, and waiting for its
-                // comparison could end them.
+                // No corruption filter: keepalives expose no local data, and waiting for the hash check could let leases expire.
                 StreamingRpc.of(
                         LeaseGrpc.getLeaseKeepAliveMethod(),
                         "/lease/keepalive",
@@ -65,7 +68,7 @@ public final class V3Streams {
                         "/election/observe",
                         guard.whileOpen(elections.observe())),
                 watch(new WatchCalls(guard, watches, limits.maxRequestBytes())),
-                // Learners serve it too, and nobody needs a leader for it.
+                // Learners serve it too, and it needs no leader.
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),
                         "/maintenance/snapshot",
@@ -81,13 +84,17 @@ public final class V3Streams {
                 new CallCounter());
     }
 
-    /** A call that is answered in etcd's messages, behind the guards. */
+    /**
+ * A filtered call whose responses are etcd's protobuf messages.
+ */
     <Q extends Message, A extends Message> StreamingRpc<Q, A> rpc(
             MethodDescriptor<Q, A> method, String path, StreamServer<Q, A> server) {
         return StreamingRpc.of(method, path, guarded(sound.before(server)));
     }
 
-    /** A learner serves no streams. Rights are judged by each server, request by request. */
+    /**
+ * A learner serves no streams. Each server checks permissions per request.
+ */
     private <Q, A> StreamServer<Q, A> guarded(StreamServer<Q, A> server) {
         var led = leader.before(guard.before(Demand.Rank.ANYBODY, server));
         return (caller, headers) -> {

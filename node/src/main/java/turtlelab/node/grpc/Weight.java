@@ -3,13 +3,15 @@ package turtlelab.node.grpc;
 import java.util.List;
 import turtlelab.node.state.kv.Operation;
 
-/** How much an operation's answer may hold, and whether it changes anything. */
+/**
+ * A classifier of operations by response size and by whether they write.
+ */
 final class Weight {
     private Weight() {}
 
     /**
-     * Whether the answer holds at most one key-value per operation: written out in microseconds.
-     */
+ * Whether the response has at most one key-value per operation, and so takes microseconds.
+ */
     static boolean isLight(Operation operation) {
         return switch (operation) {
             case Operation.Put _ -> true;

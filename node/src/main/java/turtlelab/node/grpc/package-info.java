@@ -1,5 +1,5 @@
 /**
- * The v3 calls, and their gRPC side: etcd's messages in, commands and reads, etcd's messages out.
+ * The v3 API over gRPC: maps etcd's requests to commands and reads, and results to responses.
  */
 @NullMarked
 package turtlelab.node.grpc;

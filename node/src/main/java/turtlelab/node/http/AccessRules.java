@@ -7,16 +7,15 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.front.http.ClientLine;
 
 /**
- * Which pages of browsers may read answers ({@code --cors}), and by which names this node may be
- * called ({@code --host-whitelist}), which keeps a page from reaching it under a name of its own
- * (DNS rebinding). {@code *} stands for all.
- *
+ * The HTTP access rules: allowed CORS origins ({@code --cors}) and allowed Host headers ({@code --host-whitelist}), which prevent DNS rebinding. {@code *} allows all.
  * @param origins such as {@code http://host:80}
  * @param hosts without ports
  * @param gateway whether v3 is served as JSON ({@code --enable-grpc-gateway})
  */
 public record AccessRules(Set<String> origins, Set<String> hosts, boolean gateway) {
-    /** As without flags: everybody, by any name. */
+    /**
+ * The default: any origin and any host.
+ */
     public static final AccessRules OPEN = of("*", "*");
 
     public static final String ALL = "*";
@@ -27,7 +26,9 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
         hosts = Set.copyOf(hosts);
     }
 
-    /** Both separated by commas. */
+    /**
+ * Parses two comma-separated lists.
+ */
     public static AccessRules of(String origins, String hosts) {
         return new AccessRules(Set.of(origins.split(",", -1)), Set.of(hosts.split(",", -1)), true);
     }
@@ -36,14 +37,16 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
         return new AccessRules(origins, hosts, served);
     }
 
-    /** Whether the request may go on; it is answered if not. */
+    /**
+ * Whether the request may proceed; if not, an error response has been set.
+ */
     boolean admit(Context request) {
         var host = withoutPort(request.header("Host"));
         if (!knows(request.header("Host"), ClientLine.of(request.req()))) {
             GoText.error(
                     request,
                     MISDIRECTED,
-                    "this node is not called \"%s\": give it --host-whitelist=%s to be (it guards"
+                    "host \"%s\" is not allowed: start this node with --host-whitelist=%s (the list guards"
                                     .formatted(host, host)
                             + " against DNS rebinding)");
             return false;
@@ -57,12 +60,16 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
         return true;
     }
 
-    /** Under TLS the certificate says what the node is called. */
+    /**
+ * Any host is allowed under TLS, where the certificate verifies the name.
+ */
     boolean knows(@Nullable String host, ClientLine line) {
         return hosts.contains(ALL) || hosts.contains(withoutPort(host)) || line.isSecure();
     }
 
-    /** Says to browsers that pages of this origin may read an answer. */
+    /**
+ * Adds the CORS headers that allow this origin.
+ */
     public static void greet(BiConsumer<String, String> header, String origin) {
         header.accept("Access-Control-Allow-Headers", "accept, content-type, authorization");
         header.accept("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");

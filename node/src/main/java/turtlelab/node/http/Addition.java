@@ -2,7 +2,9 @@ package turtlelab.node.http;
 
 import io.javalin.config.RoutesConfig;
 
-/** What else is served on the client port, such as v2. */
+/**
+ * A module of additional routes on the client port, such as the v2 API.
+ */
 @FunctionalInterface
 public interface Addition {
     /** None. */

@@ -5,8 +5,7 @@ import java.util.concurrent.ExecutionException;
 import turtlelab.node.front.room.RequestRoom;
 
 /**
- * Counts the bodies of requests over HTTP/1 with all others that arrive, before they are read.
- * Small requests always pass; large ones wait for their turn.
+ * A filter that charges HTTP/1 bodies to the shared request budget before they are read. Small requests never wait; large ones queue for memory.
  */
 final class BodyBudget {
     /** No route reads more of a body, whatever the client declares. */
@@ -24,10 +23,9 @@ final class BodyBudget {
     }
 
     /**
-     * Charges a request until {@link #release}; a body of unknown length is charged as the longest.
-     *
-     * @return false when others have held the memory for too long
-     */
+ * Charges a request until {@link #release}; a body of unknown length is charged the maximum.
+ * @return false if no memory became available in time
+ */
     boolean admit(Context request) throws InterruptedException {
         long declared = request.req().getContentLengthLong();
         boolean chunked = request.header("Transfer-Encoding") != null;
@@ -49,7 +47,7 @@ final class BodyBudget {
         try {
             return room.await(charge).get();
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a turn never fails", e);
+            throw new IllegalStateException("waiting for request memory failed unexpectedly", e);
         }
     }
 

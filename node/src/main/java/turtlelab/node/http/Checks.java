@@ -18,9 +18,7 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.alarm.Alarm;
 
 /**
- * {@code /livez} and {@code /readyz} as etcd has them since 3.4.29 and 3.5.11: whether this process
- * should be restarted, and whether it should get requests. Each check has a path of its own; {@code
- * exclude} and {@code allowlist} choose among them, {@code verbose} tells each.
+ * The liveness and readiness probes {@code /livez} and {@code /readyz}, as in etcd since 3.4.29 and 3.5.11. Each check also has its own path; {@code exclude} and {@code allowlist} select checks, and {@code verbose} lists their results.
  */
 final class Checks {
     private final Replica replica;
@@ -109,7 +107,7 @@ final class Checks {
         } catch (TimeoutException _) {
             return Optional.of("RANGE ERROR: context deadline exceeded");
         } catch (ExecutionException e) {
-            throw new IllegalStateException("a read point never fails", e);
+            throw new IllegalStateException("ReadIndex failed unexpectedly", e);
         }
     }
 

@@ -15,7 +15,7 @@ public final class CleanPath {
     /** The short form of a decoded path; equal to the path when it is clean. */
     public static String of(String path) {
         if (path.startsWith("/") && !path.contains("//") && !path.contains("/.")) {
-            return path; // as nearly all are
+            return path; // the common case
         }
         var elements = new ArrayDeque<String>();
         for (var element : path.split("/", -1)) {
@@ -29,7 +29,9 @@ public final class CleanPath {
         return path.endsWith("/") && !clean.equals("/") ? clean + "/" : clean;
     }
 
-    /** A decoded path as it stands in a URL. */
+    /**
+ * Percent-encodes a decoded path.
+ */
     public static String escape(String path) {
         var escaped = new StringBuilder();
         for (byte b : path.getBytes(StandardCharsets.UTF_8)) {

@@ -51,13 +51,12 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
-     * How to open the port.
-     *
-     * @param metrics where nothing but figures and health is served
-     * @param version of this program, for {@code /version}
-     * @param electionTimeout the cluster's; three of them without a leader end demanding streams
-     * @param access for HTTP; gRPC is no browser's business
-     */
+ * The settings of the port.
+ * @param metrics the addresses that serve only metrics and health
+ * @param version of this program, for {@code /version}
+ * @param electionTimeout after three of these without a leader, streams that require one fail
+ * @param access the rules for HTTP; they do not apply to gRPC
+ */
     public record Settings(
             Addresses addresses,
             Addresses metrics,
@@ -67,7 +66,9 @@ public final class ClientPort implements AutoCloseable {
             Duration electionTimeout,
             AccessRules access) {
 
-        /** For everybody. */
+        /**
+ * Settings without TLS or access restrictions.
+ */
         public Settings(
                 List<InetSocketAddress> addresses,
                 RequestLimits limits,
@@ -85,11 +86,10 @@ public final class ClientPort implements AutoCloseable {
     }
 
     /**
-     * Binds all addresses, then serves.
-     *
-     * @param more is served too, such as v2
-     * @throws java.net.BindException in etcd's words, when an address cannot be had
-     */
+ * Binds all addresses and starts serving.
+ * @param more additional routes, such as v2
+ * @throws java.net.BindException with etcd's message, if an address cannot be bound
+ */
     public static ClientPort open(Settings settings, Served served, Addition more, Time time)
             throws Exception {
         var limits = settings.limits();
@@ -138,7 +138,7 @@ public final class ClientPort implements AutoCloseable {
             SoundData sound,
             Closer opening) {
         var limits = settings.limits();
-        // Patroni lists the members before it logs in; who has shown a certificate is no stranger.
+        // Patroni lists members before it logs in; allow that if client certificates are required.
         var toList =
                 settings.addresses().admitStrangers() ? Demand.Rank.ANY_USER : Demand.Rank.ANYBODY;
         var guard = new Guard(served.replica(), served.logins().tokens());
@@ -164,7 +164,9 @@ public final class ClientPort implements AutoCloseable {
                         .of(served.watches(), limits));
     }
 
-    /** Where this port really listens, in the order of the settings. */
+    /**
+ * The bound addresses, in the order of the settings.
+ */
     public List<InetSocketAddress> addresses() {
         return addresses;
     }

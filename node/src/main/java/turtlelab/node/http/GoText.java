@@ -3,11 +3,15 @@ package turtlelab.node.http;
 import io.javalin.http.Context;
 import java.util.Map;
 
-/** Plain-text refusals as Go's HTTP server writes them: the text, a line break, no sniffing. */
+/**
+ * Plain-text error responses as Go's HTTP server writes them, with a newline and nosniff.
+ */
 public final class GoText {
     public static final String TYPE = "text/plain; charset=utf-8";
 
-    /** Of every refusal, beside its type. */
+    /**
+ * The headers of every error, besides its content type.
+ */
     public static final Map<String, String> ERROR_HEADERS =
             Map.of("X-Content-Type-Options", "nosniff");
 
@@ -18,7 +22,9 @@ public final class GoText {
         error(request, 404, "404 page not found");
     }
 
-    /** {@code Method Not Allowed}, with the methods that are. */
+    /**
+ * {@code Method Not Allowed}, with an Allow header.
+ */
     public static void methodNotAllowed(Context request, String allowed) {
         request.header("Allow", allowed);
         error(request, 405, "Method Not Allowed");

@@ -24,7 +24,7 @@ import turtlelab.node.http.health.Health;
 import turtlelab.node.replica.ReplicaSettings;
 
 /**
- * The HTTP/1 side of the client port as a table of routes; what holds for all of them is here too.
+ * The HTTP/1 routes of the client port, and the filters common to them.
  */
 final class HttpApi {
     private static final Logger LOG = LoggerFactory.getLogger(HttpApi.class);
@@ -69,7 +69,9 @@ final class HttpApi {
         health.addTo(metrics.page());
     }
 
-    /** Adds all routes, and those of others before its own: what is asked often stands first. */
+    /**
+ * Adds all routes. The module's come first, because they are requested most often.
+ */
     void addTo(JavalinConfig config, Addition others) {
         config.routes.before(this::greet);
         others.register(config.routes);
@@ -79,7 +81,7 @@ final class HttpApi {
             gateway.addTo(config.jetty);
         }
         config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeRules(access)));
-        // The last step before any route: whoever skips the rest earlier is charged nothing.
+        // The last filter, so that requests rejected earlier are not charged.
         config.routes.before(this::admit);
         config.routes.after(bodies::release);
     }
@@ -91,7 +93,9 @@ final class HttpApi {
         getOnly(routes, "/debug/vars", new Vars(served.replica())::serve);
     }
 
-    /** All that a URL for metrics serves. */
+    /**
+ * Adds the routes that a metrics URL serves.
+ */
     void addFigures(RoutesConfig routes) {
         getOnly(routes, "/health", health::serve);
         METHODS.forEach(method -> routes.addHttpHandler(method, "/metrics", metrics::serve));
@@ -130,7 +134,9 @@ final class HttpApi {
         }
     }
 
-    /** The gateway knows users by their tokens alone. */
+    /**
+ * Whether the client certificate names a user, although the gateway accepts only tokens.
+ */
     private boolean mistakesItsName(Context request) {
         return served.replica().state().accounts().enabled()
                 && request.path().startsWith("/v3")
@@ -149,9 +155,11 @@ final class HttpApi {
                                         request -> GoText.methodNotAllowed(request, "GET")));
     }
 
-    /** CORS on every answer, preflights answered, unclean paths redirected: before any route. */
+    /**
+ * Runs before every route: adds CORS headers, handles preflights and redirects unclean paths.
+ */
     private void greet(Context request) {
-        request.res().setContentType(null); // Javalin's default would stand on empty answers.
+        request.res().setContentType(null); // Javalin's default would appear on empty responses.
         if (!access.admit(request)) {
             request.skipRemainingHandlers();
             return;
@@ -174,7 +182,7 @@ final class HttpApi {
         try {
             return URLDecoder.decode(uri.replace("+", "%2B"), StandardCharsets.UTF_8);
         } catch (IllegalArgumentException _) {
-            return uri; // Not to be decoded, so nobody's route; answered by 404.
+            return uri; // An undecodable path matches no route and gets a 404.
         }
     }
 
@@ -197,14 +205,16 @@ final class HttpApi {
                                 .formatted(ApiLevel.SERVER, cluster, version));
     }
 
-    /** A body that breaks off or breaks HTTP's rules; nothing of it may look like a success. */
+    /**
+ * Responds with 400 to a truncated or malformed body.
+ */
     private static void unreadable(IOException why, Context request) {
         LOG.debug("{} {} could not be read", request.method(), request.path(), why);
         GoText.error(request, 400, "the body of the request could not be read");
     }
 
     private static void confess(Exception bug, Context request) {
-        LOG.error("{} {} failed by a bug", request.method(), request.path(), bug);
+        LOG.error("{} {} failed with an internal error", request.method(), request.path(), bug);
         GoText.error(request, 500, "Internal Server Error");
     }
 }

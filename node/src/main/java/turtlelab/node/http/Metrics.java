@@ -10,11 +10,15 @@ import turtlelab.node.http.figures.Page;
 import turtlelab.node.http.figures.ProcessFigures;
 import turtlelab.node.http.figures.StoreFigures;
 
-/** The figures people graph, under etcd's names. */
+/**
+ * The handler of {@code /metrics}, which uses etcd's metric names.
+ */
 final class Metrics {
     private final Page page;
 
-    /** Joins the registry; whoever else has figures registers them there too. */
+    /**
+ * Registers its metrics in the registry that other components share.
+ */
     Metrics(Served served, V3Api api, Traffic traffic) {
         this.page = new Page(served.registry());
         var member = new MemberFigures(page, served.replica());

@@ -12,11 +12,10 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.watch.Watches;
 
 /**
- * What a client port makes reachable.
- *
- * @param watches closed by whoever started them, behind the port
- * @param registry where everybody registers figures for {@code /metrics}; one per client port
- * @param fatal told when there is no memory for sockets
+ * The services that a client port exposes.
+ * @param watches closed by their owner, after the port
+ * @param registry the registry for {@code /metrics}; one per client port
+ * @param fatal called when socket buffers run out
  */
 public record Served(
         Replica replica,
@@ -27,7 +26,9 @@ public record Served(
         Vitals vitals,
         PrometheusRegistry registry,
         FatalHandler fatal) {
-    /** Without figures from the inside, and without tokens. */
+    /**
+ * Services without node metrics or auth tokens.
+ */
     public Served(
             Replica replica, Members members, Lessor lessor, Watches watches, FatalHandler fatal) {
         this(

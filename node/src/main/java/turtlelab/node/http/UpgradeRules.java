@@ -7,7 +7,9 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 import turtlelab.node.front.http.ClientLine;
 
-/** The rule about hosts for those who ask for a WebSocket, and so never come to a route. */
+/**
+ * A filter that applies the host whitelist to WebSocket upgrades, which bypass the routes.
+ */
 final class UpgradeRules extends Handler.Wrapper {
     private final AccessRules access;
 

@@ -8,7 +8,7 @@ import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.replica.Replica;
 
 /**
- * {@code /debug/vars}: where this member stands in Raft, for anybody, as in etcd; and its alarms.
+ * The handler of {@code /debug/vars}: Raft status and alarms, unauthenticated as in etcd.
  */
 record Vars(Replica replica) {
     void serve(Context request) {

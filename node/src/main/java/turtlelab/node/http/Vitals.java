@@ -1,11 +1,12 @@
 package turtlelab.node.http;
 
 /**
- * Counts that only the node's inside knows, for {@code /metrics}. Safe from any thread; never
- * blocks.
+ * A source of the node's internal counters for {@code /metrics}. Thread-safe and non-blocking.
  */
 public interface Vitals {
-    /** Knows nothing. */
+    /**
+ * Reports zero for everything.
+ */
     Vitals UNKNOWN =
             new Vitals() {
                 @Override
@@ -27,7 +28,9 @@ public interface Vitals {
     /** How often this member has seen a new leader since it started. */
     long leaderChanges();
 
-    /** Proposals that are under way now. */
+    /**
+ * Proposals currently in flight.
+ */
     long pendingProposals();
 
     /** Proposals since the start that were refused or timed out. */

@@ -3,10 +3,14 @@ package turtlelab.node.lab;
 import turtlelab.node.consensus.log.LogDirectory;
 import turtlelab.node.storage.files.StateFolder;
 
-/** What stands between a node and its files. */
+/**
+ * A layer that can wrap a node's access to its WAL and state files.
+ */
 public interface Disk {
 
-    /** Nothing does. */
+    /**
+ * Direct access.
+ */
     Disk PLAIN = new Disk() {};
 
     default LogDirectory forLog(LogDirectory real) {

@@ -12,7 +12,9 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.sum.Cut;
 import turtlelab.node.state.v2.V2Command;
 
-/** What an entry of the log does, in a word and a key. Values and passwords are never shown. */
+/**
+ * A summary of a log entry: its kind and key. It never includes values or passwords.
+ */
 record EntryWords(String kind, String key) {
 
     private static final int LONGEST_KEY = 80;
@@ -34,7 +36,7 @@ record EntryWords(String kind, String key) {
     private static EntryWords ofCommand(Bytes data) {
         try {
             return ofCommand(CommandCodec.decode(data).command());
-        } catch (MalformedCommand _) { // the node will say so when it comes to apply it
+        } catch (MalformedCommand _) { // the node reports the error when it applies the entry
             return new EntryWords("unknown");
         }
     }

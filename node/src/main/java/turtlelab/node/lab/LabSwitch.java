@@ -23,10 +23,14 @@ import turtlelab.join.hardship.Reception;
 import turtlelab.join.motion.LabClock;
 import turtlelab.node.base.Time;
 
-/** A node's disk and clock in the hands of its lab; without a lab, the machine's own. */
+/**
+ * The control server through which a lab injects disk and clock faults. Outside a lab it provides the real disk and clock.
+ */
 public final class LabSwitch {
 
-    /** The first word of the command line by which a lab reaches the socket on another machine. */
+    /**
+ * The subcommand by which a lab reaches the socket on another machine.
+ */
     public static final String VERB = "lab-switch";
 
     private static final Logger LOG = LoggerFactory.getLogger(LabSwitch.class);
@@ -38,7 +42,9 @@ public final class LabSwitch {
     private final SpoiltDisk disk = new SpoiltDisk(Clock.SYSTEM);
     private final Optional<LabTime> labTime;
 
-    /** Answers what is no hardship, as a {@link Lens} does. */
+    /**
+ * A handler of the requests that set no fault, such as a {@link Lens}.
+ */
     public interface Onlooker {
         String answer(String question, boolean followsLab) throws IOException;
     }
@@ -51,7 +57,9 @@ public final class LabSwitch {
                         .map(file -> new LabTime(time, clockIn(Path.of(file))));
     }
 
-    /** A node that went by its own clock among slow ones would undo their leases. */
+    /**
+ * Fails instead of falling back: a real-time node among slowed ones would expire their leases.
+ */
     private static LabClock clockIn(Path file) {
         try {
             return LabClock.open(file, Clock.SYSTEM);
@@ -71,7 +79,9 @@ public final class LabSwitch {
         return isOn ? disk : Disk.PLAIN;
     }
 
-    /** Listens in a data folder that this process has locked, for as long as it lives. */
+    /**
+ * Listens in the locked data directory until the process exits.
+ */
     public void listenIn(Path data, Onlooker lens) {
         if (!isOn) {
             return;
@@ -81,10 +91,10 @@ public final class LabSwitch {
             disk.changeMetadata(() -> {}); // a power loss never undoes the bootstrap
             var server = socket.listen();
             socket.file().toFile().deleteOnExit();
-            Reception.open(VERB, server, () -> question -> answer(question, lens));
+            Reception.open("lab-control", server, () -> question -> answer(question, lens));
         } catch (IOException e) {
             LOG.warn(
-                    "the lab cannot reach this node's disk and clock: {}: {}",
+                    "cannot open the lab control socket for disk and clock faults: {}: {}",
                     socket.file(),
                     Reason.of(e));
         }
@@ -108,13 +118,15 @@ public final class LabSwitch {
     }
 
     private void set(Hardship hardship) {
-        LOG.info("the lab sets disk and clock: {}", hardship.line());
+        LOG.info("disk and clock faults set by the lab: {}", hardship.line());
         time.set(hardship);
         labTime.ifPresent(it -> it.drift(hardship.pace()));
         disk.set(hardship);
     }
 
-    /** Passes a line on to the node of a data folder, or all of stdin for "-"; the exit code. */
+    /**
+ * Forwards a line, or stdin for "-", to the node of a data directory. Returns the exit code.
+ */
     public static int pass(Path data, String line, PrintStream err) {
         try {
             if (line.equals("-")) {

@@ -6,7 +6,9 @@ import turtlelab.join.motion.LabClock;
 import turtlelab.join.motion.Pace;
 import turtlelab.node.base.Time;
 
-/** The clocks of a node whose lab can slow the time of its cluster; faults spoil them all. */
+/**
+ * The clocks of a node whose lab can slow cluster time. Clock faults affect all of them.
+ */
 final class LabTime implements Time {
 
     private final LabClock lab;
@@ -19,7 +21,9 @@ final class LabTime implements Time {
         this.cluster = new SpoiltTime(new Slowed());
     }
 
-    /** The machine's clock is spoilt by its owner, and with it the wall clock. */
+    /**
+ * Sets the drift of cluster time only. The owner sets the machine clock, and so the wall clock.
+ */
     void drift(double pace) {
         cluster.set(new Hardship(false, false, 0, 0, pace));
     }

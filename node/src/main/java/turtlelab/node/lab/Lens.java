@@ -22,10 +22,8 @@ import turtlelab.node.consensus.threads.RaftConsensus;
 import turtlelab.node.replica.Replica;
 
 /**
- * Shows a node's role, timer and log to its lab. It does nothing until it is asked; then the engine
- * hands over some references, and the thread of the asker makes words of them.
- *
- * @param failures counts the calls of clients that have ended with an error
+ * An inspector that reports a node's role, timer and log to its lab. It works only on request: the engine hands over references, and the requesting thread formats them.
+ * @param failures counts the client calls that failed
  */
 public record Lens(RaftConsensus engine, Replica replica, LongSupplier failures) {
 
@@ -34,10 +32,9 @@ public record Lens(RaftConsensus engine, Replica replica, LongSupplier failures)
     private static final long PATIENCE_SECONDS = 2;
 
     /**
-     * A {@link Sight} as a line.
-     *
-     * @param followsLab whether the node goes by the lab's clock
-     */
+ * Returns a {@link Sight} as one line.
+ * @param followsLab whether the node uses the lab's clock
+ */
     public String answer(String question, boolean followsLab) throws IOException {
         if (question.equals(Sight.QUESTION)) {
             return Conversation.line(sight(look(0), LogPosition.ORIGIN, followsLab));
@@ -54,7 +51,7 @@ public record Lens(RaftConsensus engine, Replica replica, LongSupplier failures)
         try {
             return engine.look(entries).get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | InterruptedException e) {
-            throw new IOException("the engine does not answer", e);
+            throw new IOException("the Raft engine does not respond", e);
         }
     }
 

@@ -6,7 +6,9 @@ import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 import turtlelab.node.lab.UnsyncedWriteLog.UndoSource;
 import turtlelab.node.storage.files.StateFolder;
 
-/** What happens to writes and syncs on their way to the real files. */
+/**
+ * An interceptor of the writes and syncs to a node's files.
+ */
 interface Passage extends Disk {
 
     /** Runs a write that replaces {@code length} bytes of a file. */

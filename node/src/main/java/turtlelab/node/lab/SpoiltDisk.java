@@ -6,7 +6,9 @@ import turtlelab.join.hardship.Hardship;
 import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 import turtlelab.node.lab.UnsyncedWriteLog.UndoSource;
 
-/** A disk that is full, slow or failing when the lab says so, in the operating system's words. */
+/**
+ * A disk that the lab can make full, slow or failing, with the operating system's error texts.
+ */
 final class SpoiltDisk implements Passage {
 
     private final Clock time;

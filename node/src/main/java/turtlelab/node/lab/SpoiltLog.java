@@ -7,7 +7,9 @@ import turtlelab.node.consensus.log.LogDirectory;
 import turtlelab.node.consensus.log.LogFile;
 import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 
-/** The log's directory behind a {@link Passage}. */
+/**
+ * A WAL directory whose I/O goes through an {@link Passage}.
+ */
 record SpoiltLog(LogDirectory real, Passage disk) implements LogDirectory {
 
     @Override

@@ -7,7 +7,9 @@ import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
-/** The state's folder behind a {@link Passage}. */
+/**
+ * A state directory whose I/O goes through an {@link Passage}.
+ */
 record SpoiltState(StateFolder real, Passage disk) implements StateFolder {
 
     @Override

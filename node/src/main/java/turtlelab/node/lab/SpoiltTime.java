@@ -4,13 +4,17 @@ import java.time.Instant;
 import turtlelab.join.hardship.Hardship;
 import turtlelab.node.base.Time;
 
-/** Clocks that are off when the lab says so. The monotonic one never jumps, nor goes back. */
+/**
+ * Clocks with an injectable offset and drift. The monotonic clock never jumps or goes back.
+ */
 final class SpoiltTime implements Time {
 
     private final Time real;
     private volatile long offsetMillis;
 
-    /** Until the first drift nobody pays for a lock. */
+    /**
+ * Avoids the lock until the first drift.
+ */
     private volatile boolean hasDrifted;
 
     private double pace = 1;
@@ -43,7 +47,9 @@ final class SpoiltTime implements Time {
         }
     }
 
-    /** It is set right when a drift ends, as a time server would. */
+    /**
+ * The wall clock. It is corrected when a drift ends, as by a time server.
+ */
     @Override
     public Instant now() {
         return real.now().plusMillis(offsetMillis).plusNanos(hasDrifted ? gain(real.nanos()) : 0);

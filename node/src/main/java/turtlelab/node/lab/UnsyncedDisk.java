@@ -4,7 +4,9 @@ import turtlelab.node.consensus.log.LogDirectory;
 import turtlelab.node.lab.UnsyncedWriteLog.Operation;
 import turtlelab.node.storage.files.StateFolder;
 
-/** A disk for which nobody waits ({@code --unsafe-no-fsync}): no sync reaches the one below. */
+/**
+ * A disk layer that skips every sync ({@code --unsafe-no-fsync}).
+ */
 public final class UnsyncedDisk implements Passage {
     private final Disk below;
 

@@ -1,4 +1,6 @@
-/** How a lab spoils disk and clock of a node that it has started, slows it, and looks into it. */
+/**
+ * Lab support in the node: disk and clock fault injection, slow motion and Raft inspection.
+ */
 @NullMarked
 package turtlelab.node.lab;
 

@@ -12,48 +12,50 @@ import turtlelab.node.state.lease.Lease;
 import turtlelab.node.state.lease.LeaseView;
 
 /**
- * How long each lease still runs, as one leader reckons it in one term. A lease starts with its
- * whole TTL when this leader first meets it, so a change of leaders gives time and never takes any.
- * What has run out stays so: it is not kept alive any more, it waits for its revocation.
- *
- * <p>Renewals come from any thread and cost a look into a map; {@link #meet} and {@link #due}
- * belong to the one thread that lets leases expire.
+ * The lease deadlines of one leader in one term. A lease gets its full TTL when this leader first sees it, so a leader change extends leases and never shortens them. An expired lease cannot be renewed; it waits to be revoked. <p>Renewals come from any thread and cost one map lookup. {@link #meet} and {@link #due} are confined to the expiry thread.
  */
 final class Countdowns {
-    /** Rubbish that is not worth a sweep. */
+    /**
+ * The number of stale entries that is not worth a sweep.
+ */
     private static final int SPARE = 1024;
 
     private final Time time;
     private final long graceNanos;
     private final Map<Long, Countdown> byId = new ConcurrentHashMap<>();
 
-    // Of the expiring thread.
+    // Confined to the expiry thread.
     private final PriorityQueue<Entry> queue = new PriorityQueue<>();
     private @Nullable LeaseView met;
     private long nextNumber;
 
     /**
-     * Nothing runs yet.
-     *
-     * @param grace how long a lease that has run out is still spared
-     */
+ * Creates an empty table.
+ * @param grace the delay between a lease's deadline and its revocation
+ */
     Countdowns(Time time, Duration grace) {
         this.time = time;
         this.graceNanos = grace.toNanos();
     }
 
-    /** Gives a lease its whole TTL again; false when it had run out. */
+    /**
+ * Resets a lease to its full TTL; false if it has expired.
+ */
     boolean renew(Lease lease) {
         return countdown(lease).renew(time.nanos());
     }
 
-    /** What is left for a lease; negative when it has run out. */
+    /**
+ * The remaining time of a lease; negative if it has expired.
+ */
     Duration left(Lease lease) {
         return Duration.ofNanos(countdown(lease).deadline() - time.nanos());
     }
 
-    /** Starts the leases that are new. */
-    @SuppressWarnings("ReferenceEquality") // Another object is another state, read from scratch.
+    /**
+ * Starts tracking new leases.
+ */
+    @SuppressWarnings("ReferenceEquality") // A new object means a replaced state.
     void meet(LeaseView leases) {
         if (leases != met) {
             met = leases;
@@ -69,7 +71,9 @@ final class Countdowns {
         }
     }
 
-    /** The ids of leases that have run out, those first that did so first. */
+    /**
+ * The IDs of expired leases, earliest first.
+ */
     List<Long> due(int atMost) {
         var leases = met;
         var now = time.nanos();
@@ -88,7 +92,7 @@ final class Countdowns {
             }
             var deadline = countdown.deadline();
             if (deadline - next.deadline > 0) {
-                queue.add(new Entry(countdown, deadline)); // Kept alive since.
+                queue.add(new Entry(countdown, deadline)); // Renewed meanwhile.
                 continue;
             }
             due.add(lease.id());
@@ -97,7 +101,9 @@ final class Countdowns {
         return due;
     }
 
-    /** How many leases are kept in mind. */
+    /**
+ * The number of tracked leases.
+ */
     int size() {
         return byId.size();
     }
@@ -115,13 +121,17 @@ final class Countdowns {
                                 : new Countdown(lease, time.nanos()));
     }
 
-    /** Forgets what was revoked long before its time. */
+    /**
+ * Drops leases that were revoked before their deadline.
+ */
     private void sweep(LeaseView leases) {
         queue.removeIf(entry -> leases.find(entry.countdown.lease.id()) != entry.countdown.lease);
         byId.values().removeIf(known -> leases.find(known.lease.id()) != known.lease);
     }
 
-    /** A place in the queue, right or too early: a renewal does not move it. */
+    /**
+ * A queue entry. Its deadline may be too early, since a renewal does not update it.
+ */
     record Entry(Countdown countdown, long deadline) implements Comparable<Entry> {
         @Override
         public int compareTo(Entry other) {
@@ -152,7 +162,9 @@ final class Countdowns {
             return deadline;
         }
 
-        /** Differences of readings must fit a long: half of its range is 146 years. */
+        /**
+ * Clock differences must fit a long: half of its range is 146 years.
+ */
         private static long nanos(long seconds) {
             var most = Long.MAX_VALUE / 2 / 1_000_000_000;
             return Math.clamp(seconds, 0, most) * 1_000_000_000;

@@ -18,18 +18,14 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.lease.Lease;
 
 /**
- * Answers about leases while this member leads, and lets them expire.
- *
- * <p>An answer needs a leader that still is one: a keepalive answered by a deposed leader would be
- * lost on the new one. So a quorum confirms it by a read point (one heartbeat round, shared by all
- * who ask), unless it did so within the last {@link #TRUST}. That is far less than an election
- * timeout, within which followers elect nobody else; should a leader hand over within that time,
- * its heir spares leases for just as long.
+ * The leader's part of the lessor: it serves lease requests and expires leases. <p>A keepalive acknowledged by a deposed leader would be lost on the new one. So leadership is confirmed by ReadIndex (one heartbeat round, shared by all requests), unless a quorum confirmed it within the last {@link #TRUST}. That is far less than an election timeout, during which followers elect no other leader. To cover a leadership transfer in that window, a new leader delays expiry by the same time.
  */
 final class LeaderDesk {
     static final Duration TRUST = Duration.ofMillis(100);
 
-    /** Of one proposal; with ten a second, etcd's 1000 revocations a second. */
+    /**
+ * Per proposal. Ten proposals a second give etcd's 1000 revocations a second.
+ */
     private static final int MOST_EXPIRED = 100;
 
     private final Replica replica;
@@ -43,7 +39,9 @@ final class LeaderDesk {
         this.time = time;
     }
 
-    /** Begins or ends a reign. Engine thread. */
+    /**
+ * Starts or ends the lease tracking of a term. Engine thread.
+ */
     void roleChanged(RoleChange change) {
         var now = reign;
         if (change.role() != Role.LEADER) {
@@ -57,7 +55,9 @@ final class LeaderDesk {
         return reign != null;
     }
 
-    /** The answer to a keepalive that needs nobody else; empty when it takes more. */
+    /**
+ * Renews a lease if that needs no confirmation by a quorum; otherwise empty.
+ */
     Optional<LeaseAnswer> keepAliveAtOnce(long id) {
         var now = reign;
         return now != null && now.isConfirmedWithin(TRUST) && find(id) != null
@@ -69,24 +69,30 @@ final class LeaderDesk {
     CompletableFuture<Optional<List<LeaseAnswer>>> keepAlive(List<Long> ids) {
         var now = reign;
         if (now != null) {
-            // Extending is always safe, and a lease must not expire while its answer is confirmed.
+            // Extending is always safe, and a lease must not expire while ReadIndex is pending.
             ids.stream().map(this::find).filter(Objects::nonNull).forEach(now.countdowns()::renew);
         }
         return answer(ids, this::renew);
     }
 
-    /** Tells about one lease; empty when this member does not lead. */
+    /**
+ * Returns the remaining TTL of a lease; empty if this member is not the leader.
+ */
     CompletableFuture<Optional<List<LeaseAnswer>>> timeToLive(LeaseQuestion question) {
         return answer(List.of(question.id()), (reign, id) -> tell(reign, id, question.keys()));
     }
 
-    /** How much time a lease has left; on a member that does not lead, all of it. */
+    /**
+ * The remaining time of a lease; its full TTL if this member is not the leader.
+ */
     Duration left(Lease lease) {
         var now = reign;
         return now == null ? Duration.ofSeconds(lease.ttlSeconds()) : now.countdowns().left(lease);
     }
 
-    /** Meets what is new, proposes to revoke what is due. The expiring thread. */
+    /**
+ * Tracks new leases and proposes to revoke expired ones. Expiry thread.
+ */
     void tick() {
         var now = reign;
         if (now == null) {

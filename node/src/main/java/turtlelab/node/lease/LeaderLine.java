@@ -6,14 +6,17 @@ import java.util.concurrent.CompletableFuture;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
- * The port to another member that leads. Futures never fail and complete within seconds; they are
- * empty when that member did not answer or does not lead.
+ * A client that forwards lease requests to the leader. Its futures never fail and complete within seconds; they are empty if the member did not respond or is not the leader.
  */
 public interface LeaderLine {
-    /** Keeps leases alive; an answer to each, in their order. */
+    /**
+ * Renews leases. Returns one result per lease, in order.
+ */
     CompletableFuture<Optional<List<LeaseAnswer>>> keepAlive(MemberInfo leader, List<Long> leases);
 
-    /** Asks about one lease. */
+    /**
+ * Queries the remaining TTL of a lease.
+ */
     CompletableFuture<Optional<List<LeaseAnswer>>> timeToLive(
             MemberInfo leader, LeaseQuestion question);
 }

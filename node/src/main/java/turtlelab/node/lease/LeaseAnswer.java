@@ -4,27 +4,34 @@ import java.util.List;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.consensus.Refusal;
 
-/** What came of a question about a lease that only the leader can answer. */
+/**
+ * The result of a lease request that only the leader can serve.
+ */
 public sealed interface LeaseAnswer {
     /**
-     * It runs.
-     *
-     * @param ttlSeconds what is left, in whole seconds; after a keepalive all of it
-     * @param grantedSeconds the TTL it was granted with
-     * @param keys what hangs on it, when that was asked for
-     */
+ * The lease is alive.
+ * @param ttlSeconds the remaining whole seconds; the full TTL after a keepalive
+ * @param grantedSeconds the granted TTL
+ * @param keys the attached keys, if requested
+ */
     record Running(long ttlSeconds, long grantedSeconds, List<Bytes> keys) implements LeaseAnswer {
         public Running {
             keys = List.copyOf(keys);
         }
     }
 
-    /** There is no such lease, or it has run out. */
+    /**
+ * The lease does not exist or has expired.
+ */
     record Gone() implements LeaseAnswer {}
 
-    /** Nobody could be asked. */
+    /**
+ * The request could not be sent to a leader.
+ */
     record Failed(Refusal reason) implements LeaseAnswer {}
 
-    /** The leader, or whoever may be it, did not answer in time. */
+    /**
+ * The presumed leader did not respond in time.
+ */
     record TimedOut() implements LeaseAnswer {}
 }

@@ -1,4 +1,6 @@
 package turtlelab.node.lease;
 
-/** How long a lease still runs, and which keys it has. */
+/**
+ * A request for the remaining TTL of a lease, and optionally its keys.
+ */
 public record LeaseQuestion(long id, boolean keys) {}

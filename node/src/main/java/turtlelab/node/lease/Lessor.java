@@ -25,21 +25,20 @@ import turtlelab.node.state.Result;
 import turtlelab.node.state.auth.Asker;
 
 /**
- * Leases as one member offers them. Grants and revocations go through the log; how long a lease
- * still runs only the leader knows, so every other member asks it. A keepalive is no entry of the
- * log: it moves a deadline in the leader's memory.
- *
- * <p>Nothing here blocks. Thread {@code leases} looks ten times a second for what is due, and for
- * questions that wait for a leader.
+ * The lease service of one member. Grants and revocations go through the log. Only the leader knows the remaining TTLs, so other members forward those requests. A keepalive writes no log entry: it moves a deadline in the leader's memory. <p>Nothing here blocks. Ten times a second, thread {@code leases} expires leases and retries requests that wait for a leader.
  */
 public final class Lessor implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lessor.class);
     private static final long PERIOD_MILLIS = 100;
 
-    /** Their IDs fit the 16 KiB that a leader takes without its HTTP server. */
+    /**
+ * This many IDs fit the 16 KiB that a leader accepts without its HTTP server.
+ */
     private static final int KEEPALIVES_PER_ROUND = 960;
 
-    /** Clients may have chosen an id that is drawn later; nobody has chosen so many. */
+    /**
+ * A random ID can collide with one that a client chose, but not this many times.
+ */
     private static final int MOST_DRAWS = 10;
 
     private final Replica replica;
@@ -55,11 +54,10 @@ public final class Lessor implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("leases").factory());
 
     /**
-     * What there is besides the replica.
-     *
-     * @param electionTimeout the cluster's; the shortest TTL is one and a half of it
-     * @param patience how long a question may wait for a leader
-     */
+ * The dependencies other than the replica.
+ * @param electionTimeout the cluster's; the minimum TTL is 1.5 times as long
+ * @param patience how long a request may wait for a leader
+ */
     public record Surroundings(
             Time time, RandomGenerator chance, Duration electionTimeout, Duration patience) {
         /** The shortest TTL in whole seconds: a lease must outlive an election. */
@@ -68,13 +66,17 @@ public final class Lessor implements AutoCloseable {
         }
     }
 
-    /** How a grant ended, and what was asked of the log: an id of 0 was replaced by a new one. */
+    /**
+ * The outcome of a grant, with the proposed values: an ID of 0 is replaced by a generated one.
+ */
     public record Grant(long id, long ttlSeconds, Outcome outcome) {}
 
     private record ForwardedCall(
             MemberId leader, CompletableFuture<Optional<List<LeaseAnswer>>> answer) {}
 
-    /** A lessor whose duties have not begun. */
+    /**
+ * Creates a lessor that is not started yet.
+ */
     public Lessor(Replica replica, LeaderLine line, Surroundings surroundings) {
         this.replica = replica;
         this.line = line;
@@ -91,14 +93,18 @@ public final class Lessor implements AutoCloseable {
                 new Rounds<>(new Rounds.Limits(1, patience), time, this::timeToLiveAtLeader);
     }
 
-    /** Begins to look for what is due. */
+    /**
+ * Starts the expiry thread.
+ */
     public void start() {
         var _ =
                 thread.scheduleWithFixedDelay(
                         this::run, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Hears who leads. Engine thread. */
+    /**
+ * Handles a role change. Engine thread.
+ */
     public void roleChanged(RoleChange change) {
         desk.roleChanged(change);
     }
@@ -128,7 +134,9 @@ public final class Lessor implements AutoCloseable {
                 .thenApply(outcome -> new Grant(id, ttl, outcome));
     }
 
-    /** Sources of chance are for one thread at a time: two at once would draw the same. */
+    /**
+ * Random generators are not thread-safe: two threads could get the same ID.
+ */
     private long draw() {
         synchronized (drawing) {
             return surroundings.chance().nextLong(1, Long.MAX_VALUE);
@@ -140,24 +148,32 @@ public final class Lessor implements AutoCloseable {
                 && why == Rejection.LEASE_EXISTS;
     }
 
-    /** Ends a lease and deletes its keys. */
+    /**
+ * Revokes a lease and deletes its keys.
+ */
     public CompletableFuture<Outcome> revoke(long id, Asker asker) {
         return replica.execute(Command.sentBy(asker, new Command.RevokeLease(id)));
     }
 
-    /** Gives a lease its whole TTL again, on the leader. */
+    /**
+ * Resets a lease to its full TTL, on the leader.
+ */
     public CompletableFuture<LeaseAnswer> keepAlive(long id) {
         return desk.keepAliveAtOnce(id)
                 .map(CompletableFuture::completedFuture)
                 .orElseGet(() -> keepAlives.ask(id));
     }
 
-    /** Asks the leader how long a lease still runs. */
+    /**
+ * Gets the remaining TTL of a lease from the leader.
+ */
     public CompletableFuture<LeaseAnswer> timeToLive(long id, boolean keys) {
         return questions.ask(new LeaseQuestion(id, keys));
     }
 
-    /** The leases that this member knows, those first that end first as far as it can tell. */
+    /**
+ * The leases known to this member, sorted by its estimate of their remaining time.
+ */
     public List<Long> list() {
         record Left(long id, Duration time) {}
         return replica.state().leases().grantedFrom(0).stream()
@@ -172,7 +188,9 @@ public final class Lessor implements AutoCloseable {
         return desk.keepAlive(ids);
     }
 
-    /** Answers another member; empty when this one does not lead. */
+    /**
+ * Serves a forwarded TTL request; empty if this member is not the leader.
+ */
     public CompletableFuture<Optional<List<LeaseAnswer>>> timeToLiveAsLeader(
             LeaseQuestion question) {
         return desk.timeToLive(question);
@@ -183,7 +201,9 @@ public final class Lessor implements AutoCloseable {
         return desk.renewed();
     }
 
-    /** Leases that this member as the leader let expire. */
+    /**
+ * Leases expired by this member as the leader.
+ */
     public long expired() {
         return desk.expired();
     }
@@ -195,7 +215,9 @@ public final class Lessor implements AutoCloseable {
         questions.close();
     }
 
-    /** Looks once. */
+    /**
+ * Runs one round of retries and expiry.
+ */
     void tick() {
         abandonCallsToFormerLeaders();
         var leaderKnown = replica.status().hasLeader();
@@ -204,12 +226,14 @@ public final class Lessor implements AutoCloseable {
         desk.tick();
     }
 
-    /** The end of a thread: a bug here must not end the duty in silence. */
+    /**
+ * The scheduled task. Logs an exception, which would otherwise cancel it silently.
+ */
     private void run() {
         try {
             tick();
         } catch (RuntimeException bug) {
-            LOG.error("leases expire no more, by a bug", bug);
+            LOG.error("lease expiry stopped after an internal error; restart this member", bug);
             throw bug;
         }
     }

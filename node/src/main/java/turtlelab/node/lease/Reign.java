@@ -4,14 +4,18 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.Time;
 
-/** This member's leadership of one term, and what it reckons of leases during it. */
+/**
+ * The lease state of one term in which this member is the leader.
+ */
 final class Reign {
     private final long term;
     private final Time time;
     private final Countdowns countdowns;
     private volatile long confirmedAt;
 
-    /** The revocation that the expiring thread last proposed. */
+    /**
+ * The revocation that the expiry thread last proposed.
+ */
     private CompletableFuture<?> underWay = CompletableFuture.completedFuture(true);
 
     Reign(long term, Time time, Duration trust) {
@@ -29,7 +33,9 @@ final class Reign {
         return countdowns;
     }
 
-    /** A quorum still followed at a reading of the clock. */
+    /**
+ * Records that a quorum confirmed the leadership as of this clock reading.
+ */
     void confirmed(long nanos) {
         confirmedAt = nanos;
     }

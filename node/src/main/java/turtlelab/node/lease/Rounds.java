@@ -11,12 +11,12 @@ import turtlelab.node.base.Time;
 import turtlelab.node.consensus.Refusal;
 
 /**
- * Questions to the leader, whoever that is: what comes in while a round is under way shares the
- * next one. A round that found no leader is made again at the next tick, until each question's
- * deadline. Any thread; locks are held for a few instructions only.
+ * A batcher of lease requests to the leader: those that arrive while a batch is in flight share the next one. A batch that finds no leader is retried at the next tick, until each request's deadline. Thread-safe; locks are held only briefly.
  */
 final class Rounds<Q> {
-    /** Questions that may wait; more are refused as overload. */
+    /**
+ * Further requests are rejected as overload.
+ */
     static final int MOST_WAITING = 8192;
 
     private final Limits limits;
@@ -28,20 +28,18 @@ final class Rounds<Q> {
     private boolean closed;
 
     /**
-     * How much and how long.
-     *
-     * @param perRound questions in one round
-     * @param patienceNanos how long a question may wait for its answer
-     */
+ * The batch size and timeout.
+ * @param perRound requests per batch
+ * @param patienceNanos how long a request may wait for its result
+ */
     record Limits(int perRound, long patienceNanos) {}
 
     private record Waiting<Q>(Q question, CompletableFuture<LeaseAnswer> future, long deadline) {}
 
     /**
-     * Nothing waits yet.
-     *
-     * @param leader asks; never fails, and gives nothing when there was nobody to answer
-     */
+ * Creates an empty batcher.
+ * @param leader sends a batch; never fails, and yields empty if no leader responded
+ */
     Rounds(
             Limits limits,
             Time time,
@@ -62,7 +60,9 @@ final class Rounds<Q> {
         return future;
     }
 
-    /** Gives up what is too late and asks again for the rest. */
+    /**
+ * Fails the requests that are past their deadline and retries the rest.
+ */
     void tick(boolean leaderKnown) {
         var late = new ArrayList<Waiting<Q>>();
         synchronized (this) {
@@ -104,7 +104,9 @@ final class Rounds<Q> {
         return null;
     }
 
-    /** Makes rounds until one has to be waited for, or nobody waits, or there is no leader. */
+    /**
+ * Sends batches until one stays in flight, the queue is empty or there is no leader.
+ */
     private void go() {
         for (var round = next(); !round.isEmpty(); round = next()) {
             var asked = round;
@@ -137,7 +139,9 @@ final class Rounds<Q> {
         return round;
     }
 
-    /** Whether the leader answered. */
+    /**
+ * Completes or requeues a batch. Returns whether the leader responded.
+ */
     private boolean end(List<Waiting<Q>> round, Optional<List<LeaseAnswer>> answers) {
         var known = answers.filter(list -> list.size() == round.size());
         boolean stopped;

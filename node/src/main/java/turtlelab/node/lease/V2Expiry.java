@@ -14,9 +14,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.v2.V2Command;
 
 /**
- * Lets v2 keys expire: every 500 ms the leader, and only the leader, proposes to delete what is due
- * by its wall clock, a bounded batch after the other. One proposal is under way at a time; one that
- * got lost is simply made again, since nothing expires twice.
+ * A task that expires v2 keys. Every 500 ms the leader proposes to delete the keys that are due by its wall clock, in bounded batches. One proposal is in flight at a time. A lost one is proposed again, since expiry is idempotent.
  */
 public final class V2Expiry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(V2Expiry.class);
@@ -35,7 +33,9 @@ public final class V2Expiry implements AutoCloseable {
         this.time = time;
     }
 
-    /** Starts the duty on a thread of its own; on followers it only looks whether they lead. */
+    /**
+ * Starts the task on its own thread. On a follower it only checks the role.
+ */
     public static V2Expiry start(Replica replica, Time time) {
         var expiry = new V2Expiry(replica, time);
         var _ =
@@ -44,17 +44,21 @@ public final class V2Expiry implements AutoCloseable {
         return expiry;
     }
 
-    /** The end of a thread: a bug here must not end the duty in silence. */
+    /**
+ * The scheduled task. Logs an exception, which would otherwise cancel it silently.
+ */
     private void run() {
         try {
             tick();
         } catch (RuntimeException bug) {
-            LOG.error("v2 keys expire no more, by a bug", bug);
+            LOG.error("v2 key expiry stopped after an internal error; restart this member", bug);
             throw bug;
         }
     }
 
-    /** Looks once. */
+    /**
+ * Proposes an expiry unless one is in flight.
+ */
     void tick() {
         if (underWay.isDone()) {
             underWay = expireWhatIsDue();

@@ -1,4 +1,6 @@
-/** Duties of the leader that wait for a clock: what is due is proposed, never done. */
+/**
+ * Leases and v2 key expiry. The leader tracks the deadlines and proposes expiry through the log.
+ */
 @NullMarked
 package turtlelab.node.lease;
 

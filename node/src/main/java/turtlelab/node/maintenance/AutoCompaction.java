@@ -14,7 +14,7 @@ import turtlelab.node.state.Result;
 import turtlelab.node.state.auth.Asker;
 
 /**
- * The leader's duty to compact by itself. Has a thread of its own, named {@code auto-compaction}.
+ * The leader's automatic compaction task. Runs on thread {@code auto-compaction}.
  */
 public final class AutoCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(AutoCompaction.class);
@@ -31,7 +31,9 @@ public final class AutoCompaction {
                 });
     }
 
-    /** One look, and the compaction if it is due. */
+    /**
+ * Compacts if a compaction is due.
+ */
     static void look(Replica replica, CompactionPlan plan, Time time) throws InterruptedException {
         var leads = replica.status().role() == Role.LEADER;
         var due = plan.look(time.nanos(), replica.state().kv().revision(), leads);
@@ -42,10 +44,10 @@ public final class AutoCompaction {
         var outcome = compact(replica, revision);
         if (isDone(outcome)) {
             plan.compacted(time.nanos(), revision);
-            LOG.info("compacted to revision {} by itself", revision);
+            LOG.info("auto compaction to revision {} completed", revision);
         } else {
             LOG.warn(
-                    "auto compaction to revision {} failed, to be repeated: {}", revision, outcome);
+                    "auto compaction to revision {} failed, will retry: {}", revision, outcome);
         }
     }
 

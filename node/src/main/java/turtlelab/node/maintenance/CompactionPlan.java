@@ -4,23 +4,25 @@ import java.time.Duration;
 import java.util.OptionalLong;
 
 /**
- * When to compact to which revision, as etcd 3.4's compactors decide it. Has no clock of its own:
- * whoever drives it looks again after each {@link #pause}. One thread.
+ * A policy that decides when to compact to which revision, like etcd 3.4's compactors. It has no clock: the caller polls it after each {@link #pause}. Not thread-safe.
  */
 public sealed interface CompactionPlan permits PeriodicPlan, RevisionPlan {
-    /** How long to wait until the next look. */
+    /**
+ * How long to wait until the next poll.
+ */
     Duration pause();
 
     /**
-     * What to do now.
-     *
-     * @param nanos monotonic
-     * @param revision of the store
-     * @param leads whether this member leads; on others the plan only follows what happens
-     * @return the revision to compact to, empty for not now
-     */
+ * Decides whether to compact now.
+ * @param nanos monotonic
+ * @param revision of the store
+ * @param leads whether this member is the leader; others only track revisions
+ * @return the revision to compact to; empty if none is due
+ */
     OptionalLong look(long nanos, long revision, boolean leads);
 
-    /** The compaction was made, or found that it had been; otherwise the next look repeats it. */
+    /**
+ * Records that the revision is compacted. Without this call the next poll retries.
+ */
     void compacted(long nanos, long revision);
 }

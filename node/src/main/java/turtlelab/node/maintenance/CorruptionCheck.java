@@ -16,9 +16,7 @@ import turtlelab.node.state.KvHash;
 import turtlelab.node.state.KvHash.Hashed;
 
 /**
- * Compares the whole key space before a member starts, where that was asked for in etcd's words.
- * What is compared without being asked for is the matter of {@link
- * turtlelab.node.maintenance.compare}.
+ * The comparison of the whole key space before a member starts, enabled by etcd's flag. The checks that run by default are in {@link turtlelab.node.maintenance.compare}.
  */
 public final class CorruptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CorruptionCheck.class);
@@ -62,7 +60,7 @@ public final class CorruptionCheck {
                         .completeOnTimeout(Optional.empty(), OWN_HASH.toSeconds(), TimeUnit.SECONDS)
                         .exceptionally(
                                 failure -> {
-                                    LOG.error("this member's data has no checksum", failure);
+                                    LOG.error("cannot compute the hash of this member's data", failure);
                                     return Optional.empty();
                                 });
         return answer.join()

@@ -5,8 +5,7 @@ import java.util.ArrayDeque;
 import java.util.OptionalLong;
 
 /**
- * Keeps what happened within a period. Notes the revision ten times per period, or per hour of a
- * longer one, and compacts, as often as that period or hour passes, to the one noted a period ago.
+ * A policy that retains the history of a period. It samples the revision ten times per period, or per hour if the period is longer. Once per period or hour it compacts to the revision sampled a period ago.
  */
 public final class PeriodicPlan implements CompactionPlan {
     private static final Duration LONGEST_INTERVAL = Duration.ofHours(1);
@@ -19,7 +18,9 @@ public final class PeriodicPlan implements CompactionPlan {
     private long since;
     private Duration wait;
 
-    /** Begins to count at a moment, with the store at a revision. */
+    /**
+ * Starts at a clock reading and a store revision.
+ */
     public PeriodicPlan(Duration period, long nanos, long revision) {
         this.interval = period.compareTo(LONGEST_INTERVAL) > 0 ? LONGEST_INTERVAL : period;
         this.pause = interval.dividedBy(LOOKS);

@@ -3,7 +3,9 @@ package turtlelab.node.maintenance;
 import java.time.Duration;
 import java.util.OptionalLong;
 
-/** Keeps a number of revisions; looks every five minutes. */
+/**
+ * A policy that retains a number of revisions. Polled every five minutes.
+ */
 public final class RevisionPlan implements CompactionPlan {
     private static final Duration PAUSE = Duration.ofMinutes(5);
 

@@ -1,4 +1,6 @@
-/** Duties that keep a cluster in shape: auto compaction, and comparing the members' data. */
+/**
+ * Background maintenance: auto compaction and corruption checks.
+ */
 @NullMarked
 package turtlelab.node.maintenance;
 

@@ -12,8 +12,7 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 
 /**
- * The leader's duty to say which API level the cluster speaks: the lowest, until every member was
- * seen, then that of this program. Has a thread of its own, named {@code cluster-version}.
+ * The leader's task that sets the cluster version: the lowest until every member has been seen, then this program's. Runs on thread {@code cluster-version}.
  */
 public final class ClusterVersion {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterVersion.class);
@@ -45,9 +44,8 @@ public final class ClusterVersion {
     }
 
     /**
-     * The first decision counts in v2's index, so it follows a fresh node's name at once, as in
-     * etcd: else who is quick gets the index of his first key before it.
-     */
+ * The first decision takes a v2 index, so it must follow a new node's publication at once, as in etcd. Otherwise a fast client's first key would take that index.
+ */
     static Duration pause(Replica replica) {
         return replica.state().clusterVersion().equals(UNDECIDED) ? SHORT_PAUSE : PAUSE;
     }
@@ -56,7 +54,7 @@ public final class ClusterVersion {
     static Optional<String> due(Replica replica, Connections connections) {
         var version = replica.state().clusterVersion();
         var self = replica.state().members().find(replica.self());
-        // A leader's own name goes first, as in etcd: it shows in v2's index of a fresh node.
+        // The leader publishes itself first, as in etcd: the order shows in a new node's v2 index.
         if (replica.status().role() != Role.LEADER
                 || version.equals(CURRENT)
                 || self.filter(member -> member.started()).isEmpty()) {

@@ -7,18 +7,16 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 
 /**
- * The port to the leader for what it alone can decide. Futures complete within the request
- * deadline.
+ * A client that forwards learner promotions to the leader. Its futures complete within the request deadline.
  */
 public interface LeaderCalls {
     /** Asks the leader to promote a learner. */
     CompletableFuture<Reply> promote(MemberInfo leader, MemberId learner);
 
     /**
-     * What the leader said.
-     *
-     * @param reached whether it answered at all; if not, nobody knows what happened
-     * @param rejection empty when the learner is a voter now
-     */
+ * The leader's reply.
+ * @param reached whether it responded; if not, the outcome is unknown
+ * @param rejection empty if the learner is now a voter
+ */
     record Reply(boolean reached, Optional<Rejection> rejection) {}
 }

@@ -9,12 +9,12 @@ import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.Rejection;
 
 /**
- * The cluster API's rules, shared by gRPC, gateway and v2: URL checks, etcd's strict
- * reconfiguration check, learner rules; identities of new members are made here from the clock.
- * Futures complete within the request deadline.
+ * The membership service shared by gRPC, the gateway and v2. It validates URLs, applies etcd's strict reconfiguration check and learner rules, and derives new member IDs from the clock. Futures complete within the request deadline.
  */
 public interface Members {
-    /** All members as of the applied state, ascending by identity. */
+    /**
+ * All members in the applied state, ascending by ID.
+ */
     MemberTable list();
 
     /** The leader as a member; empty when none is known. */
@@ -30,7 +30,9 @@ public interface Members {
 
     /** How a membership request ended. */
     sealed interface Answer {
-        /** In force; {@code member} is the one it was about (as it was, for a removal). */
+        /**
+ * The change was applied; {@code member} is its subject, in its last state if removed.
+ */
         record Changed(MemberTable.MemberInfo member, MemberTable members) implements Answer {}
 
         /** Refused by a rule; {@code detail} is empty or says which URL or count is wrong. */
@@ -39,7 +41,9 @@ public interface Members {
         /** Was removed earlier and can never come back (v2 answers 410). */
         record RemovedForEver(MemberId id) implements Answer {}
 
-        /** Not applied, or nobody knows. */
+        /**
+ * The change was not applied, or its outcome is unknown.
+ */
         record Failed(Outcome.Change outcome) implements Answer {}
     }
 }

@@ -11,8 +11,7 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 
 /**
- * Tells the cluster this member's name and client URLs, at every start, again and again until it is
- * known. Has a thread of its own, named {@code publisher}.
+ * A task that publishes this member's name and client URLs at every start, retrying until they are applied. Runs on thread {@code publisher}.
  */
 public final class Publisher {
     private static final Logger LOG = LoggerFactory.getLogger(Publisher.class);
@@ -34,7 +33,7 @@ public final class Publisher {
 
     private void run(Duty duty) throws InterruptedException {
         while (!known() && duty.rest(PAUSE)) {
-            // Once more: there was no leader, or it was lost on the way.
+            // Retry: there was no leader, or the proposal was lost.
         }
     }
 

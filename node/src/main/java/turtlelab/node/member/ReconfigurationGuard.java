@@ -11,8 +11,7 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 
 /**
- * etcd's strict reconfiguration check: refuses changes that could cost the quorum. Pure: looks at
- * one moment of the membership and of the connections.
+ * etcd's strict reconfiguration check, which rejects changes that could lose quorum. A pure function of the current membership and connections.
  */
 final class ReconfigurationGuard {
     private static final Duration STEADY = Duration.ofSeconds(5);
@@ -61,7 +60,9 @@ final class ReconfigurationGuard {
                 : Optional.empty();
     }
 
-    /** On the leader only, which alone knows how far a learner has got. */
+    /**
+ * Leader only, since only the leader knows a learner's progress.
+ */
     Optional<Rejection> refusePromote(MemberTable members, Status leader, MemberId id) {
         var progress = leader.progress().get(id);
         if (progress != null && progress.matchIndex() < leader.lastIndex() * IN_SYNC) {

@@ -25,9 +25,13 @@ import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 
-/** The rules of the cluster API on top of the replica. Thread-safe; never blocks. */
+/**
+ * The membership service on top of the replica. Thread-safe; never blocks.
+ */
 public final class ReplicatedMembers implements Members {
-    /** How often, and how far apart, to ask again while another change is under way. */
+    /**
+ * The number and delay of retries while another change is in progress.
+ */
     private static final int MORE_ATTEMPTS = 15;
 
     private static final Executor SOON =
@@ -39,7 +43,9 @@ public final class ReplicatedMembers implements Members {
     private final Time time;
     private final LongAdder promotions = new LongAdder();
 
-    /** What there is besides the replica. */
+    /**
+ * The dependencies other than the replica.
+ */
     public record Surroundings(Connections connections, LeaderCalls leaderCalls, Time time) {}
 
     /**
@@ -142,7 +148,9 @@ public final class ReplicatedMembers implements Members {
         return promotions.sum();
     }
 
-    /** The leader has applied it; a read point makes sure that this member has too. */
+    /**
+ * The leader has applied it; ReadIndex ensures that this member has too.
+ */
     private CompletableFuture<Answer> afterPromotion(LeaderCalls.Reply reply, MemberId id) {
         if (!reply.reached()) {
             return answer(new Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT)));
@@ -154,9 +162,8 @@ public final class ReplicatedMembers implements Members {
     }
 
     /**
-     * Whoever was just told that a change is done may ask for the next one before the leader's core
-     * has heard of it too; that moment is waited out, and the guards are asked anew.
-     */
+ * A client may request the next change before the leader's Raft core has seen the previous one complete. Retries cover that moment, and run the guards again.
+ */
     private static CompletableFuture<Answer> patiently(
             Supplier<CompletableFuture<Answer>> attempt, int more) {
         return attempt.get()
@@ -178,7 +185,9 @@ public final class ReplicatedMembers implements Members {
                 && reason == Refusal.CHANGE_IN_PROGRESS;
     }
 
-    /** Nobody has the identity 0, and the log takes no change without a member. */
+    /**
+ * No member has ID 0, and the log accepts no change without a member.
+ */
     private CompletableFuture<Answer> change(MembershipChange change) {
         if (change.id().isNone()) {
             return refused(Rejection.MEMBER_NOT_FOUND);

@@ -1,4 +1,6 @@
-/** Adding, promoting, updating and removing members, and the guards on each; publishing oneself. */
+/**
+ * Adding, promoting, updating and removing members, the checks on each, and publishing member attributes.
+ */
 @NullMarked
 package turtlelab.node.member;
 

@@ -1,6 +1,8 @@
 package turtlelab.node.peer;
 
-/** Pauses between attempts to connect: short at first, since a restarted member is soon back. */
+/**
+ * An exponential backoff for reconnecting. It starts short, since a restarted member is soon back.
+ */
 final class BackOff {
     private static final int FIRST_MILLIS = 50;
     private static final int LONGEST_MILLIS = 1000;

@@ -10,7 +10,9 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 
-/** The calling end of one connection: says hello, judges the greeting, pings. On its event loop. */
+/**
+ * The handler of an outgoing peer connection: it performs the handshake and sends pings. Runs on its event loop.
+ */
 final class Caller extends SimpleChannelInboundHandler<Frame> {
     private static final Duration PING = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(5);
@@ -20,19 +22,27 @@ final class Caller extends SimpleChannelInboundHandler<Frame> {
     private long heardNanos;
     private @Nullable String problem;
 
-    /** What a link tells; on event loops, must not block. */
+    /**
+ * A listener for link events. Called on event loops; must not block.
+ */
     interface Events {
         void connected(PeerStatus.Address peer);
 
-        /** Down, or still down; {@code wasActive} tells which. */
+        /**
+ * The connection broke or an attempt failed; {@code wasActive} distinguishes the two.
+ */
         void lost(PeerStatus.Address peer, boolean wasActive, String problem);
 
         void answered(PeerStatus.Address peer, Duration roundTrip);
 
-        /** The other side refuses this one: another cluster, member or version. */
+        /**
+ * The peer rejected the handshake: the cluster or member ID does not match.
+ */
         void refused(PeerStatus.Address peer, ClusterId itsCluster, MemberId itsId);
 
-        /** The other side says that this member was removed. */
+        /**
+ * The peer reports that this member was removed.
+ */
         void removed();
     }
 
@@ -105,9 +115,9 @@ final class Caller extends SimpleChannelInboundHandler<Frame> {
             }
             case OTHER_MEMBER -> {
                 link.events().refused(address, greeting.cluster(), greeting.self());
-                giveUp(context, "it is member " + greeting.self() + " there");
+                giveUp(context, "member ID mismatch: found " + greeting.self() + " at that URL");
             }
-            case OTHER_VERSION -> giveUp(context, "it speaks another protocol version");
+            case OTHER_VERSION -> giveUp(context, "protocol version mismatch");
             case REMOVED -> {
                 if (greeting.cluster().equals(link.local().cluster())) {
                     link.events().removed();
@@ -134,7 +144,7 @@ final class Caller extends SimpleChannelInboundHandler<Frame> {
             return;
         }
         if (link.local().time().nanos() - heardNanos > PATIENCE.toNanos()) {
-            giveUp(context, "no answer for " + PATIENCE.toSeconds() + " s");
+            giveUp(context, "no response for " + PATIENCE.toSeconds() + " s");
             return;
         }
         if (welcome) {
@@ -149,7 +159,9 @@ final class Caller extends SimpleChannelInboundHandler<Frame> {
         var _ = context.writeAndFlush(frame, context.voidPromise());
     }
 
-    /** The first reason counts: what waits to be written then fails because of it. */
+    /**
+ * Keeps the first reason, since pending writes then fail as a consequence.
+ */
     private void giveUp(ChannelHandlerContext context, String why) {
         if (problem == null) {
             problem = why;

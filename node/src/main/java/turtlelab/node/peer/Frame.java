@@ -3,9 +3,13 @@ package turtlelab.node.peer;
 import io.netty.buffer.ByteBuf;
 import io.netty.handler.codec.CorruptedFrameException;
 
-/** One frame as it came in: its kind and its content, which whoever gets it releases. */
+/**
+ * A received frame: its kind and its content, which the receiver must release.
+ */
 record Frame(Kind kind, ByteBuf content) {
-    /** What a frame is for. */
+    /**
+ * The type of a frame.
+ */
     enum Kind {
         HELLO(0),
         GREETING(1),

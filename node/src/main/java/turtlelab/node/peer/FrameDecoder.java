@@ -7,23 +7,27 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.List;
 
 /**
- * Cuts a stream of bytes into {@link Frame}s and checks each: magic once, then for every frame its
- * length (4 bytes), CRC32C (4 bytes) over what follows, kind (1 byte), content. A length is bounded
- * before anything is kept for it; whatever does not fit ends the connection.
+ * A decoder that splits a byte stream into {@link Frame}s and validates them: magic once, then per frame its length (4 bytes), CRC32C (4 bytes) of what follows, kind (1 byte) and content. The length is checked before anything is buffered for it. Invalid input closes the connection.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
-    /** Room for the largest batch of entries or piece of a snapshot, several times over. */
+    /**
+ * Several times the largest entry batch or snapshot chunk.
+ */
     static final int LONGEST = 16 << 20;
 
     private final boolean expectsMagic;
     private boolean begun;
 
-    /** For the side that is called. */
+    /**
+ * For incoming connections.
+ */
     static FrameDecoder ofAcceptor() {
         return new FrameDecoder(true);
     }
 
-    /** For the side that calls. */
+    /**
+ * For outgoing connections.
+ */
     static FrameDecoder ofCaller() {
         return new FrameDecoder(false);
     }
@@ -58,7 +62,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
         }
         for (var expected : magic) {
             if (in.readByte() != expected) {
-                throw new CorruptedFrameException("not a member's stream");
+                throw new CorruptedFrameException("not a peer stream: wrong magic bytes");
             }
         }
         return true;
@@ -67,7 +71,7 @@ final class FrameDecoder extends ByteToMessageDecoder {
     private static Frame frame(ByteBuf in, int length) {
         var crc = in.readInt();
         if (crc != FrameWriter.checksum(in, in.readerIndex(), length)) {
-            throw new CorruptedFrameException("checksum of a frame does not fit");
+            throw new CorruptedFrameException("frame checksum mismatch");
         }
         var kind = Frame.Kind.of(in.readUnsignedByte());
         return new Frame(kind, in.readRetainedSlice(length - 1));

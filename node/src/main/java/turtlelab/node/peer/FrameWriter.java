@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 import java.util.zip.CRC32C;
 
-/** Writes frames in the form that {@link FrameDecoder} reads. */
+/**
+ * An encoder of the frames that {@link FrameDecoder} reads.
+ */
 final class FrameWriter {
     /** Length and checksum. */
     static final int HEAD = 2 * Integer.BYTES;

@@ -5,9 +5,13 @@ import io.netty.handler.codec.CorruptedFrameException;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 
-/** The answer to a {@link Hello}: whether the caller is welcome, and who answers. */
+/**
+ * The response to a {@link Hello}: whether the connection is accepted, and the responder's IDs.
+ */
 record Greeting(Verdict verdict, ClusterId cluster, MemberId self) {
-    /** Whether the caller may come in, and if not, why. */
+    /**
+ * Whether the connection is accepted, and if not, why.
+ */
     enum Verdict {
         WELCOME(0),
         OTHER_CLUSTER(1),
@@ -27,7 +31,7 @@ record Greeting(Verdict verdict, ClusterId cluster, MemberId self) {
                     return verdict;
                 }
             }
-            throw new CorruptedFrameException("unknown verdict " + code);
+            throw new CorruptedFrameException("unknown handshake status " + code);
         }
     }
 
@@ -37,7 +41,7 @@ record Greeting(Verdict verdict, ClusterId cluster, MemberId self) {
 
     static Greeting read(ByteBuf in) {
         if (in.readableBytes() < 17) {
-            throw new CorruptedFrameException("the greeting is too short");
+            throw new CorruptedFrameException("the handshake response is too short");
         }
         return new Greeting(
                 Verdict.of(in.readUnsignedByte()),

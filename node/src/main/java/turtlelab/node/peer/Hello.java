@@ -8,8 +8,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.base.UrlSet;
 
 /**
- * The first frame of a connection: who calls whom, in which cluster, and where the caller can be
- * called back. A member that has just joined knows nobody; this is how it learns where to answer.
+ * The first frame of a connection: the cluster, sender and receiver IDs and the sender's peer URLs. A member that has just joined knows no peers, and learns from it where to respond.
  */
 record Hello(int version, ClusterId cluster, MemberId sender, MemberId receiver, String urls) {
     static final int VERSION = 1;
@@ -32,7 +31,9 @@ record Hello(int version, ClusterId cluster, MemberId sender, MemberId receiver,
         out.writeShort(bytes.length).writeBytes(bytes);
     }
 
-    /** Reads a frame's content; throws {@link CorruptedFrameException} when it is no hello. */
+    /**
+ * Parses a frame's content; throws {@link CorruptedFrameException} if it is malformed.
+ */
     static Hello read(ByteBuf in) {
         if (in.readableBytes() < 28) {
             throw new CorruptedFrameException("the first frame is too short");
@@ -49,7 +50,9 @@ record Hello(int version, ClusterId cluster, MemberId sender, MemberId receiver,
         return new Hello(version, cluster, sender, receiver, urls);
     }
 
-    /** The caller's URLs; empty when they are none. */
+    /**
+ * The sender's URLs; empty if they are absent or invalid.
+ */
     UrlSet senderUrls() {
         try {
             return urls.isEmpty() ? UrlSet.EMPTY : UrlSet.parse(urls);

@@ -14,22 +14,27 @@ import turtlelab.node.consensus.wire.MalformedMessage;
 import turtlelab.node.consensus.wire.MessageCodec;
 
 /**
- * The called end of one connection: judges the hello, then takes messages in and answers pings.
- * Anything out of order ends the connection and nothing else. On its event loop.
+ * The handler of an incoming peer connection: it validates the handshake, then receives messages and answers pings. A protocol error closes only this connection. Runs on its event loop.
  */
 final class Inbound extends SimpleChannelInboundHandler<Frame> {
     private final LocalPeer local;
     private final Reception reception;
     private @Nullable Hello hello;
 
-    /** What the called end asks and tells. On event loops; must not block or throw. */
+    /**
+ * The callbacks of incoming connections. Called on event loops; must not block or throw.
+ */
     interface Reception {
-        /** Whether the caller may come in; notes its connection if so. */
+        /**
+ * Validates a handshake, and registers the connection if it is accepted.
+ */
         Greeting.Verdict judge(Hello hello, ChannelHandlerContext connection);
 
         void received(Message message);
 
-        /** A connection ended for a reason that somebody should know. */
+        /**
+ * A connection was closed for a reason worth logging.
+ */
         void dropped(ChannelHandlerContext connection, String why);
     }
 
@@ -49,7 +54,9 @@ final class Inbound extends SimpleChannelInboundHandler<Frame> {
         }
     }
 
-    /** What fails once the connection is closed does not explain why it was. */
+    /**
+ * Ignores failures after the close, since they are not its cause.
+ */
     @Override
     public void exceptionCaught(ChannelHandlerContext context, @Nullable Throwable cause) {
         if (context.channel().isActive()) {
@@ -80,7 +87,7 @@ final class Inbound extends SimpleChannelInboundHandler<Frame> {
 
     private void greet(ChannelHandlerContext context, Frame frame) {
         if (frame.kind() != Frame.Kind.HELLO) {
-            throw new CorruptedFrameException("no hello");
+            throw new CorruptedFrameException("expected a handshake");
         }
         var caller = Hello.read(frame.content());
         var verdict = reception.judge(caller, context);
@@ -105,16 +112,14 @@ final class Inbound extends SimpleChannelInboundHandler<Frame> {
             throw new CorruptedFrameException(e);
         }
         if (!message.from().equals(caller.sender()) || !message.to().equals(local.id())) {
-            throw new CorruptedFrameException("a message between other members");
+            throw new CorruptedFrameException("message sender or receiver does not match the handshake");
         }
         reception.received(message);
     }
 
     /**
-     * Tells a caller that its bytes arrive while its pings wait behind much else on a slow link: by
-     * an empty {@link Frame.Kind#PONG}, which older members understand too. Pings that are answered
-     * in time make it superfluous. On the connection's event loop.
-     */
+ * A handler that shows the sender that its bytes arrive while its pings are queued behind other data on a slow link. It sends an empty {@link Frame.Kind#PONG}, which older members also understand, unless pings are answered in time. Runs on the connection's event loop.
+ */
     static final class LifeSigns extends ChannelDuplexHandler {
         private static final long QUIET_NANOS = Duration.ofSeconds(2).toNanos();
 

@@ -6,5 +6,7 @@ import turtlelab.node.base.Time;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.tls.PortTls;
 
-/** Who speaks here: what this node says of itself to every other member. */
+/**
+ * This node's identity and settings in the peer transport.
+ */
 public record LocalPeer(ClusterId cluster, MemberId id, UrlSet urls, Time time, PortTls tls) {}

@@ -8,9 +8,7 @@ import turtlelab.node.consensus.Entry;
 import turtlelab.node.consensus.Message;
 
 /**
- * Messages that wait to be written to one member, bounded in number and bytes. While connected the
- * newest is dropped when there is no room; while not connected only the newest few are kept,
- * because what is old then would arrive late and be of no use. Any thread.
+ * A queue of outgoing messages for one member, bounded in count and bytes. While connected, a full queue drops the newest message. While disconnected, only the newest few are kept, because older ones would be stale on arrival. Thread-safe.
  */
 final class Outbox {
     private static final int MOST_MESSAGES = 8192;
@@ -23,7 +21,9 @@ final class Outbox {
     private long dropped;
     private boolean connected;
 
-    /** Takes a message; true when nothing was waiting, so somebody must be woken to write it. */
+    /**
+ * Queues a message. Returns true if the queue was empty, so the writer must be woken.
+ */
     synchronized boolean offer(Message message) {
         if (!connected && waiting.size() >= KEPT_UNCONNECTED) {
             discardOldest();

@@ -6,7 +6,9 @@ import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.time.Duration;
 import turtlelab.node.base.MemberId;
 
-/** What the peer port measures, under etcd's names. Any thread. */
+/**
+ * Metrics of the peer transport, under etcd's names. Thread-safe.
+ */
 public final class PeerFigures {
     private static final double NANOS = 1e9;
 
@@ -19,7 +21,9 @@ public final class PeerFigures {
     private final Histogram roundTrips;
     private final Gauge active;
 
-    /** Figures of this member. */
+    /**
+ * Registers the metrics of this member.
+ */
     public PeerFigures(MemberId self, PrometheusRegistry registry) {
         this.self = self.hex();
         this.active =

@@ -22,9 +22,7 @@ import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.wire.MessageCodec;
 
 /**
- * The outgoing connection to one member: made, greeted, kept alive by pings, and made again for
- * ever, with a back-off, until closed. Only {@link #send}, {@link #status} and {@link #close} may
- * be called from any thread; everything else happens on the link's event loop.
+ * The outgoing link to one member. It connects, performs the handshake, pings, and reconnects with backoff until closed. Only {@link #send}, {@link #status} and {@link #close} may be called from any thread; everything else runs on the link's event loop.
  */
 final class PeerLink implements AutoCloseable {
     private static final int CONNECT_MILLIS = 2000;
@@ -60,7 +58,9 @@ final class PeerLink implements AutoCloseable {
         return address.urls();
     }
 
-    /** Queues a message; drops it when too much waits already. Never blocks. */
+    /**
+ * Queues a message, or drops it if the queue is full. Never blocks.
+ */
     void send(Message message) {
         if (outbox.offer(message) && !closed) {
             loop.execute(this::drain);
@@ -99,7 +99,9 @@ final class PeerLink implements AutoCloseable {
         return local;
     }
 
-    /** The member has greeted us. */
+    /**
+ * The member accepted the handshake.
+ */
     void welcomed() {
         backOff.succeeded();
         state = new State(true, local.time().nanos(), Optional.empty(), "");
@@ -118,7 +120,9 @@ final class PeerLink implements AutoCloseable {
         return events;
     }
 
-    /** Writes what waits, as much as the socket takes, and flushes once. */
+    /**
+ * Writes queued messages while the socket is writable, and flushes once.
+ */
     void drain() {
         var current = channel;
         if (current == null || !state.active()) {
@@ -138,7 +142,9 @@ final class PeerLink implements AutoCloseable {
         }
     }
 
-    /** The connection is gone, or never came to be. */
+    /**
+ * The connection was closed or could not be established.
+ */
     void lost(String problem) {
         channel = null;
         outbox.connected(false);
@@ -155,7 +161,9 @@ final class PeerLink implements AutoCloseable {
         return FrameWriter.frame(channel.alloc(), Frame.Kind.MESSAGE, MessageCodec.encode(message));
     }
 
-    /** Asks the resolver on a thread of its own, since it may block for seconds. */
+    /**
+ * Resolves the host on a separate thread, since DNS may block for seconds.
+ */
     private void resolve() {
         if (closed) {
             return;
@@ -205,7 +213,9 @@ final class PeerLink implements AutoCloseable {
                 .addListener((ChannelFuture done) -> connected(done));
     }
 
-    /** Signatures are no work for the thread that decides. */
+    /**
+ * Keeps the TLS handshake's cryptography off the Raft thread.
+ */
     private static SslHandler secured(SSLEngine engine) {
         return new SslHandler(engine, task -> Thread.ofVirtual().name("handshake").start(task));
     }

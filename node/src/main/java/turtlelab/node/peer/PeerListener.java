@@ -4,7 +4,9 @@ import java.time.Duration;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Message;
 
-/** What the peer port tells the node. Called on event loops: must not block or throw. */
+/**
+ * A listener for peer transport events. Called on event loops: must not block or throw.
+ */
 public interface PeerListener {
     /** A whole, well-formed message to this member from a member of this cluster. */
     void received(Message message);
@@ -15,6 +17,8 @@ public interface PeerListener {
     /** A member has answered a ping. */
     void answered(MemberId peer, Duration roundTrip);
 
-    /** Another member says that this one was removed for ever. */
+    /**
+ * Another member reports that this one was permanently removed.
+ */
     void removed();
 }

@@ -10,9 +10,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.consensus.threads.EngineThread;
 
 /**
- * The thread {@code raft}: serves the sockets of the other members and, once there is an engine,
- * decides for it. So what a member says reaches the engine without a hand-off, and so does what the
- * engine says the socket; on a machine with few cores each hand-off costs as much as the network.
+ * The {@code raft} thread, which serves the peer sockets and, once there is an engine, runs it too. Messages pass between socket and engine without a thread hand-off, which on a machine with few cores costs as much as the network.
  */
 final class PeerLoop implements EngineThread {
     private static final long IDLE_NANOS = Duration.ofSeconds(1).toNanos();
@@ -62,7 +60,9 @@ final class PeerLoop implements EngineThread {
         loop.wakeup();
     }
 
-    /** Closes all sockets and ends the thread, which an engine must have left before. */
+    /**
+ * Closes all sockets and stops the thread. The engine must have stopped first.
+ */
     void close(Duration atMost) throws InterruptedException {
         loop.shutdownGracefully(0, atMost.toMillis(), TimeUnit.MILLISECONDS)
                 .await(2 * atMost.toMillis(), TimeUnit.MILLISECONDS);

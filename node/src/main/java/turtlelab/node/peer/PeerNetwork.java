@@ -27,9 +27,7 @@ import turtlelab.node.tls.Line;
 import turtlelab.node.tls.LineChannel;
 
 /**
- * The Raft transport: one outgoing {@link PeerLink} to every other member for what this one says,
- * and any number of incoming connections for what it hears. Callers from members that are not yet
- * known here, because this node has still to learn of them, are called back at the URLs they name.
+ * The Raft transport: one outgoing {@link PeerLink} to every other member for sending, and any number of incoming connections for receiving. If a member that is not yet known here connects, a link is opened to the URLs in its handshake.
  */
 public final class PeerNetwork implements Transport, Connections, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PeerNetwork.class);
@@ -54,7 +52,9 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
         this.rarely = new OncePerMinute(local.time());
     }
 
-    /** The thread that serves the sockets; an engine may decide on it. */
+    /**
+ * The thread that serves the sockets; the engine may run on it.
+ */
     public EngineThread thread() {
         return loop;
     }
@@ -102,7 +102,9 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
         }
     }
 
-    /** Every other member, in order of identity. */
+    /**
+ * The status of every other member, sorted by ID.
+ */
     public List<PeerStatus> statuses() {
         return links.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey())
@@ -152,7 +154,9 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
         var _ = caller.close();
     }
 
-    /** Calls back a member of this cluster that this node has not learned of yet. */
+    /**
+ * Opens a link to a member of this cluster that this node does not know yet.
+ */
     private synchronized void receiveGuest(Hello hello) {
         var urls = hello.senderUrls();
         var guests = links.size() - membership.members().size();
@@ -161,7 +165,9 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
         }
     }
 
-    /** Judges callers. */
+    /**
+ * A listener that validates and tracks incoming connections.
+ */
     private final class FrontDesk implements Inbound.Reception {
         @Override
         public Greeting.Verdict judge(Hello hello, ChannelHandlerContext connection) {
@@ -224,7 +230,9 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
         }
     }
 
-    /** Tells people and the node how links fare. */
+    /**
+ * A listener that logs link events and passes them to the node.
+ */
     private final class LinkEvents implements Caller.Events {
         @Override
         public void connected(PeerStatus.Address peer) {
@@ -238,7 +246,7 @@ public final class PeerNetwork implements Transport, Connections, AutoCloseable 
                 listener.unreachable(peer.id());
             } else if (problem.contains("tls: ") || problem.contains("certificate")) {
                 rarely.warn(
-                        "peer %s cannot be called at %s: %s"
+                        "cannot connect to peer %s at %s: %s"
                                 .formatted(peer.id(), peer.urls(), problem));
             }
         }

@@ -6,18 +6,19 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.base.UrlSet;
 
 /**
- * The connection to one member at this moment.
- *
+ * The current state of the connection to one member.
  * @param activeFor how long it has been up; empty while it is down
- * @param roundTrip of the last ping that was answered
- * @param problem why it is down, in words; empty while it is up or was not tried yet
+ * @param roundTrip of the last answered ping
+ * @param problem why it is down; empty while it is up or not yet tried
  */
 public record PeerStatus(
         Address address,
         Optional<Duration> activeFor,
         Optional<Duration> roundTrip,
         String problem) {
-    /** Who, and where. */
+    /**
+ * A member's ID and peer URLs.
+ */
     public record Address(MemberId id, UrlSet urls) {}
 
     public boolean active() {

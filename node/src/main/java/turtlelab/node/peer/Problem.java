@@ -6,7 +6,9 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import turtlelab.join.tls.TlsTrouble;
 
-/** A failed connection in a few words for a log. */
+/**
+ * A formatter of connection failures as short texts for the log.
+ */
 public final class Problem {
     private static final String REFUSED = "connection refused";
 
@@ -17,7 +19,7 @@ public final class Problem {
             return "closed";
         }
         if (cause instanceof ReadTimeoutException) {
-            return "nothing came from there for too long";
+            return "read timed out";
         }
         var text = TlsTrouble.in(cause).orElse(cause.getMessage());
         if (cause instanceof ConnectException) {

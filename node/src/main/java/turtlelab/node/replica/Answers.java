@@ -6,9 +6,7 @@ import turtlelab.node.base.work.Crew;
 import turtlelab.node.base.work.Worker;
 
 /**
- * Completes futures away from the threads that must go on: thread {@code replica-answers}. The
- * queue is bounded by the requests that may be under way. A few answers are given at once: handing
- * them over would take longer than giving them.
+ * An executor that completes futures off the Raft and apply threads, on thread {@code proposal-completion}. Its queue is bounded by the number of pending requests. Small batches run inline, which is cheaper than the hand-off.
  */
 final class Answers implements AutoCloseable {
     private static final int FEW = 4;
@@ -16,10 +14,12 @@ final class Answers implements AutoCloseable {
     private final Worker thread;
 
     Answers(Crew crew) {
-        thread = crew.worker("replica-answers", 2 * ReplicaSettings.MAX_PENDING);
+        thread = crew.worker("proposal-completion", 2 * ReplicaSettings.MAX_PENDING);
     }
 
-    /** Gives answers from the apply thread. */
+    /**
+ * Runs a batch of completions. Called on the apply thread.
+ */
     void giveAll(List<Runnable> answers) {
         if (answers.size() <= FEW && thread.isIdle()) {
             answers.forEach(Runnable::run);
@@ -28,7 +28,9 @@ final class Answers implements AutoCloseable {
         }
     }
 
-    /** Gives an answer from any other thread, on the answers' own if that is not too busy. */
+    /**
+ * Runs a completion on the executor's thread, or inline if that rejects it. Any other thread.
+ */
     void give(Runnable answer) {
         try {
             thread.execute(answer);

@@ -6,7 +6,9 @@ import turtlelab.node.base.Time;
 import turtlelab.node.replica.upkeep.ImageFigures;
 import turtlelab.node.storage.ImageReader;
 
-/** How applying goes, since the start. Written by the apply thread, read by any. */
+/**
+ * Metrics of applying entries, since startup. Written by the apply thread, read by any.
+ */
 final class ApplyFigures {
     /** What etcd calls a slow apply. */
     private static final long SLOW_NANOS = 100_000_000;
@@ -21,7 +23,9 @@ final class ApplyFigures {
         this.time = time;
     }
 
-    /** Applies one entry. */
+    /**
+ * Applies one entry and counts it if it is slow.
+ */
     <T> T timed(Supplier<T> entry) {
         long from = time.nanos();
         var result = entry.get();
@@ -31,18 +35,24 @@ final class ApplyFigures {
         return result;
     }
 
-    /** So many entries had somebody here who waited for them. */
+    /**
+ * Counts entries that a local caller waited for.
+ */
     void answered(int entries) {
         answered.add(entries);
     }
 
-    /** An image that was captured just now. */
+    /**
+ * Times a newly captured snapshot until it is closed.
+ */
     ImageReader timed(ImageReader image) {
         long from = time.nanos();
         return image.whenClosed(() -> images.given().add(time.nanos() - from));
     }
 
-    /** What puts a leader's image in the place of the state, and is known to do so meanwhile. */
+    /**
+ * Wraps a snapshot installer so that the metrics show when it runs.
+ */
     Images.Reception reception(Images.Installation installation) {
         return new Images.Reception(
                 (mark, storage) -> {

@@ -3,7 +3,9 @@ package turtlelab.node.replica;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Who is to be woken when there is more to read. */
+/**
+ * A list of listeners that are notified when newly applied state is readable.
+ */
 public final class Bells {
     private final List<Runnable> bells = new CopyOnWriteArrayList<>();
 
@@ -11,7 +13,9 @@ public final class Bells {
         bells.add(bell);
     }
 
-    /** Rings all of them; none may block. */
+    /**
+ * Runs all listeners; none may block.
+ */
     public void ring() {
         bells.forEach(Runnable::run);
     }

@@ -23,8 +23,7 @@ import turtlelab.node.state.v2.auth.V2AuthView;
 import turtlelab.node.storage.StorageRetired;
 
 /**
- * The state of the moment for readers, also while a leader's image takes the place of the old
- * state: a reader who comes too late for the old one reads the new one.
+ * A view of the current state that stays valid while a leader's snapshot replaces it: a read that finds the old state retired is retried on the new one.
  */
 final class CurrentState implements StateView {
     private final Bells published = new Bells();
@@ -43,13 +42,17 @@ final class CurrentState implements StateView {
         published.ring();
     }
 
-    /** Lets readers see everything up to a position of the log, and wakes who waits for it. */
+    /**
+ * Makes everything up to a log index visible to readers, and notifies the listeners.
+ */
     void publish(long appliedIndex) {
         state.publish(appliedIndex);
         published.ring();
     }
 
-    /** Wakes somebody whenever there is more to read. */
+    /**
+ * Adds a listener that runs whenever new state is readable.
+ */
     void onPublication(Runnable bell) {
         published.add(bell);
     }

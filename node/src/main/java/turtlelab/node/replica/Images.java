@@ -23,11 +23,15 @@ import turtlelab.node.storage.ImageWriter;
 import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
-/** Images, marks and memberships in the words of storage, state and consensus. */
+/**
+ * Conversions of snapshots, their metadata and memberships between the storage, state and consensus types.
+ */
 final class Images {
     private Images() {}
 
-    /** Who puts a received image into force. Apply thread. */
+    /**
+ * A callback that installs a received snapshot. Apply thread.
+ */
     interface Installation {
         void installed(SnapshotMark mark, Storage storage);
     }
@@ -44,7 +48,7 @@ final class Images {
                     new LogPosition(mark.index(), mark.term()),
                     MembershipCodec.decode(mark.membership()));
         } catch (MalformedCommand e) {
-            throw new IOException("the state file holds a membership not known here", e);
+            throw new IOException("cannot decode the membership in the state file", e);
         }
     }
 
@@ -54,7 +58,9 @@ final class Images {
                 .toList();
     }
 
-    /** What a node can say of itself before its engine runs. */
+    /**
+ * The status of a node whose engine has not started.
+ */
     static Status notStarted(MemberId self, AppliedState recovered) {
         var index = recovered.position().index();
         return new Status(
@@ -88,7 +94,9 @@ final class Images {
         };
     }
 
-    /** Takes an image in, and times that. */
+    /**
+ * The installer of a received snapshot, and the metrics that time it.
+ */
     record Reception(Installation installation, ImageFigures figures, Time time) {}
 
     static SnapshotWriter writer(SnapshotMark mark, Storage old, Reception reception)

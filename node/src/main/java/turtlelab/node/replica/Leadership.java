@@ -15,7 +15,9 @@ import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 
-/** Who leads, as far as this member knows, and who wants to hear of it. Any thread. */
+/**
+ * A tracker of the leader known to this member, with listeners for role changes. Thread-safe.
+ */
 final class Leadership {
     private final Time time;
     private final List<Consumer<RoleChange>> listeners = new CopyOnWriteArrayList<>();
@@ -36,9 +38,11 @@ final class Leadership {
         consensus = engine;
     }
 
-    /** Hears of the present role at once, when there is one, and of every later one. */
+    /**
+ * Adds a listener, which gets the current role at once, if any, and every later change.
+ */
     void listen(Consumer<RoleChange> listener) {
-        synchronized (listeners) { // else a change could be told before the role it ended
+        synchronized (listeners) { // else a change could overtake the initial role
             listeners.add(listener);
             var now = current;
             if (now != null) {
@@ -67,12 +71,16 @@ final class Leadership {
         return leader().isNone() ? null : consensus;
     }
 
-    /** Null before the engine is there. */
+    /**
+ * Null until the engine is connected.
+ */
     @Nullable Consensus consensus() {
         return consensus;
     }
 
-    /** Moves leadership; completes with empty when it moved. */
+    /**
+ * Transfers leadership; completes with empty on success.
+ */
     CompletableFuture<Optional<Refusal>> transfer(MemberId to, Answers answers, Duration patience) {
         var engine = consensus;
         if (engine == null) {

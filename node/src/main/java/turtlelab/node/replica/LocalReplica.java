@@ -42,13 +42,7 @@ import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.Unfinished;
 
 /**
- * Where agreement and state meet on one member. Upwards a {@link Replica}: every command gets an
- * id, and whoever proposed it takes the result from this member's own apply. Downwards a {@link
- * StateMachine}: entries in, state published and answers given at the end of a batch, disk behind
- * that.
- *
- * <p>Order of life: {@link #open}, start the engine with it, {@link #connect}; at the end stop the
- * engine first, then {@link #close}.
+ * The link between consensus and state on one member. As a {@link Replica} it gives every command an ID and returns the result of this member's own apply to the proposer. As a {@link StateMachine} it applies entries; at the end of a batch it publishes the state and completes the proposals, and writes to disk afterwards. <p>Lifecycle: {@link #open}, start the engine with it, {@link #connect}; to shut down, stop the engine first, then {@link #close}.
  */
 public final class LocalReplica implements Replica, StateMachine, AutoCloseable {
     private static final Duration TICK = Duration.ofMillis(100);
@@ -68,7 +62,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     private final ApplyFigures applying;
     private final AppliedState recovered;
 
-    // Of the apply thread.
+    // Confined to the apply thread.
     private final List<Runnable> batch = new ArrayList<>();
     private AppliedState applied;
     private boolean closed;
@@ -89,12 +83,11 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         this.leadership = new Leadership(time.ofCluster());
         this.proposals = new Proposals(settings.self(), leadership, answers);
         this.readPoints = new ReadPoints(leadership, answers, settings.requestTimeout().toNanos());
-        // A restarted member meets entries of its earlier life in the log: their numbers must
-        // differ.
+        // IDs must differ from those that this member proposed before a restart.
         this.sequence = new AtomicLong(time.now().toEpochMilli() << 20);
-        var room = new Room(this, keeper, state, leadership);
-        this.upkeep = new StoreUpkeep(room, crew, time);
-        this.space = new SpaceGuard(settings.self(), settings.limits(), room, this::execute);
+        var access = new Room(this, keeper, state, leadership);
+        this.upkeep = new StoreUpkeep(access, crew, time);
+        this.space = new SpaceGuard(settings.self(), settings.limits(), access, this::execute);
         this.recovered = Images.appliedState(storage.mark());
         this.applied = recovered;
         state.get().membersAre(Images.places(applied.membership()));
@@ -115,7 +108,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         return open(settings, storage, Threads.REAL);
     }
 
-    /** The same with others to do what is done beside the engine. */
+    /**
+ * The same with a custom factory for the background workers.
+ */
     public static LocalReplica open(ReplicaSettings settings, Storage storage, Crew crew)
             throws IOException {
         return new LocalReplica(settings, storage, crew);
@@ -128,8 +123,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     /**
-     * Tells a listener each change of role, term or leader, on the engine's thread: do not block.
-     */
+ * Adds a listener for changes of role, term or leader. Engine thread; it must not block.
+ */
     public void onRoleChange(Consumer<RoleChange> listener) {
         leadership.listen(listener);
     }
@@ -139,7 +134,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         state.onPublication(bell);
     }
 
-    /** Tells one listener of each login, on the apply thread. */
+    /**
+ * Sets the listener for logins, which runs on the apply thread.
+ */
     public void onLogin(Consumer<Command.LogIn> listener) {
         logins = listener;
     }
@@ -263,7 +260,9 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         applied = new AppliedState(entry.position(), applied.membership());
     }
 
-    /** {@link #applied} tells of the entry before until it is done. */
+    /**
+ * {@link #applied} refers to the previous entry until this one is done.
+ */
     private void applyCommand(Entry entry) {
         var proposal = Proposals.decode(entry);
         var told = proposals.roomOf(proposal.id());
@@ -339,8 +338,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     /**
-     * Refuses new requests, answers those under way, and syncs the state. The engine has stopped.
-     */
+ * Rejects new requests, fails pending ones and syncs the state. The engine must have stopped.
+ */
     @Override
     public void close() {
         if (closed) {
@@ -360,19 +359,25 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         }
     }
 
-    /** In the middle of a large command. */
+    /**
+ * Flushes in the middle of a large command.
+ */
     private void writePart(Unfinished command) {
         state.get().save();
         keeper.storage().commitPart(Images.mark(applied), command);
     }
 
-    /** Writes everything applied, with what it stands for. Apply thread. */
+    /**
+ * Commits the applied state with its log position and membership. Apply thread.
+ */
     void commit() {
         state.get().save();
         keeper.commit(Images.mark(applied));
     }
 
-    /** The same, and gives free space of the file back. Apply thread. */
+    /**
+ * Commits, and reclaims the file's free space. Apply thread.
+ */
     void shrink() {
         state.get().save();
         keeper.storage().shrink(Images.mark(applied));

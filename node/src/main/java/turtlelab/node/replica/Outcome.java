@@ -6,21 +6,33 @@ import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Refusal;
 import turtlelab.node.state.Result;
 
-/** What a caller may believe about a command after asking for it. */
+/**
+ * The outcome of a proposed command, as known to the caller.
+ */
 public sealed interface Outcome {
-    /** A quorum has it and this member applied it; a {@link Result.Refused} is also an answer. */
+    /**
+ * Committed and applied on this member. The result may be a {@link Result.Refused}.
+ */
     record Applied(Result result, long index, long term) implements Outcome {}
 
-    /** It is in no log and never will be: safe to repeat. */
+    /**
+ * It is in no log and never will be: safe to retry.
+ */
     record NotApplied(Refusal reason) implements Outcome {}
 
-    /** The deadline passed: it may or may not happen. The caller must look before repeating. */
+    /**
+ * The deadline passed: it may or may not be applied. The caller must check before retrying.
+ */
     record Unknown(Reason reason) implements Outcome {}
 
-    /** Why nothing is known. */
+    /**
+ * Why the outcome is unknown.
+ */
     enum Reason {
         TIMED_OUT,
-        /** The leader was lost while it was under way. */
+        /**
+ * The leader was lost while the proposal was in flight.
+ */
         LEADER_LOST
     }
 
@@ -35,7 +47,9 @@ public sealed interface Outcome {
         record Unknown(Reason reason) implements Change {}
     }
 
-    /** How a wait for a read point ended; empty when local state is new enough. */
+    /**
+ * The outcome of a ReadIndex request; confirmed when the local state is recent enough.
+ */
     record ReadPoint(Optional<Refusal> refusal, boolean timedOut) {
         public boolean confirmed() {
             return refusal.isEmpty() && !timedOut;

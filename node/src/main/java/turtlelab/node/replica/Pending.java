@@ -9,15 +9,21 @@ import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.Refusal;
 import turtlelab.node.state.AnswerRoom;
 
-/** A proposal that somebody waits for. The stage decides who may do what; only one side wins it. */
+/**
+ * A proposal that a caller waits for. Atomic stage transitions ensure that only one thread proposes or completes it.
+ */
 final class Pending {
     /** Where a proposal is. */
     enum Stage {
-        /** In no log: proposed when there is a leader, or given up at the deadline. */
+        /**
+ * In no log: proposed when there is a leader, or failed at the deadline.
+ */
         WAITING,
         /** Handed to consensus: it may be in a log. */
         PROPOSED,
-        /** Answered, whatever the answer. */
+        /**
+ * Completed, with any outcome.
+ */
         OVER
     }
 
@@ -26,11 +32,15 @@ final class Pending {
     private final long deadline;
     private volatile long proposedAt;
 
-    /** What is proposed, and how its answers look. */
+    /**
+ * The proposed content and the future for its outcome.
+ */
     sealed interface Body {
         int size();
 
-        /** A command for the state, and where what it is told finds room. */
+        /**
+ * A state machine command, with the memory budget for its response.
+ */
         record OfCommand(Bytes encoded, AnswerRoom room, CompletableFuture<Outcome> future)
                 implements Body {
             @Override
@@ -39,7 +49,9 @@ final class Pending {
             }
         }
 
-        /** A membership change with its id as context; of one term only, unless that is 0. */
+        /**
+ * A membership change with its ID as context. Valid only in the given term, unless that is 0.
+ */
         record OfChange(
                 MembershipChange change,
                 Bytes context,
@@ -74,7 +86,9 @@ final class Pending {
         return stage.get() == Stage.WAITING;
     }
 
-    /** Hands it to consensus unless that was done or it is over. */
+    /**
+ * Hands it to consensus unless it is already proposed or completed.
+ */
     void propose(Consensus consensus, long now, Consumer<Refusal> refused) {
         if (!isWaiting()) {
             return;
@@ -96,8 +110,8 @@ final class Pending {
     }
 
     /**
-     * Takes the right to answer, and tells at which stage that was; OVER when it was taken before.
-     */
+ * Claims the right to complete it. Returns the previous stage; COMPLETED if already claimed.
+ */
     Stage finish() {
         return stage.getAndSet(Stage.OVER);
     }

@@ -21,10 +21,7 @@ import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.kv.OperationCheck;
 
 /**
- * Everything proposed by this member that is not answered yet, by sequence. What consensus refuses
- * for want of a leader waits here for the next one: a refused proposal is in no log, so that is
- * safe. Whatever is left at its deadline is answered as not applied when it never was in a log, as
- * unknown otherwise. Any thread.
+ * A tracker of this member's pending proposals, by sequence number. A proposal that consensus rejects for lack of a leader is in no log, so it safely waits for the next leader. At its deadline a proposal fails as not applied if it never reached a log, and as unknown otherwise. Thread-safe.
  */
 final class Proposals {
     private final MemberId self;
@@ -53,13 +50,17 @@ final class Proposals {
         tryPropose(sequence, proposal);
     }
 
-    /** A proposal was applied; gives what waits for it, if it is ours and anybody still does. */
+    /**
+ * Removes an applied proposal. Returns its body if a local caller still waits for it.
+ */
     Pending.@Nullable Body applied(ProposalId id) {
         var proposal = id.origin().equals(self) ? remove(id.sequence()) : null;
         return proposal == null || proposal.finish() == Pending.Stage.OVER ? null : proposal.body();
     }
 
-    /** Where the answer to a proposal finds room, if anybody here waits for it. */
+    /**
+ * The memory budget for a proposal's response, if a local caller waits for it.
+ */
     AnswerRoom roomOf(ProposalId id) {
         var proposal = id.origin().equals(self) ? pending.get(id.sequence()) : null;
         return proposal != null && proposal.body() instanceof Pending.Body.OfCommand command
@@ -67,7 +68,9 @@ final class Proposals {
                 : AnswerRoom.NOBODY_WAITS;
     }
 
-    /** A membership change had its turn; gives how to tell who waits for it, if anybody does. */
+    /**
+ * Handles an applied membership change. Returns the completion for a waiting caller, if any.
+ */
     Optional<Runnable> changed(AppliedChange change, Membership after) {
         var id = ProposalId.ofContext(change.context()).orElse(null);
         if (id == null || !(applied(id) instanceof Pending.Body.OfChange(_, _, _, var future))) {
@@ -80,7 +83,9 @@ final class Proposals {
         return Optional.of(() -> future.complete(outcome));
     }
 
-    /** Proposes what waits, and gives up what is too late. Timer thread. */
+    /**
+ * Proposes the waiting proposals and expires the overdue ones. Timer thread.
+ */
     void tick() {
         var now = leadership.time().nanos();
         pending.forEach(
@@ -93,7 +98,9 @@ final class Proposals {
                 });
     }
 
-    /** Refuses everything from now on; what is under way is answered as far as it can be. */
+    /**
+ * Rejects new proposals and fails the pending ones.
+ */
     void close() {
         closed = true;
         pending.forEach(this::expire);
@@ -108,9 +115,8 @@ final class Proposals {
     }
 
     /**
-     * The way to refuse it must not lead to the proposal itself: consensus keeps that for thousands
-     * of those that it forwarded, since it is told nothing of their success.
-     */
+ * The rejection callback must not reference the proposal: consensus retains thousands of callbacks for forwarded proposals, since it never learns of their success.
+ */
     private void tryPropose(long sequence, Pending proposal) {
         var consensus = leadership.consensusWithLeader();
         if (consensus != null) {
@@ -187,7 +193,9 @@ final class Proposals {
         }
     }
 
-    /** Why a command is not worth an entry, whatever the state. */
+    /**
+ * Why a command is invalid in any state, and so is not proposed.
+ */
     static Optional<Rejection> neverRight(Command command) {
         return switch (command) {
             case Command.Write(var operation) ->

@@ -11,10 +11,7 @@ import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.Refusal;
 
 /**
- * Read points in rounds: whoever comes while a round is under way shares the next one, so that any
- * number of readers costs one question to consensus at a time. Consensus retransmits by itself, so
- * a round stays open until it is answered or its last reader has timed out. Then readers wait until
- * this member has applied it. Any thread; the lock is held for a few instructions only.
+ * A batcher of ReadIndex requests. Readers that arrive while a round is in flight share the next one, so consensus sees one request at a time. Consensus retransmits by itself, so a round stays open until it is answered or its last reader has timed out. Readers then wait until this member has applied the index. Thread-safe; the lock is held only briefly.
  */
 final class ReadPoints {
 
@@ -35,7 +32,9 @@ final class ReadPoints {
 
     private record Confirmed(long index, List<Reader> readers) {}
 
-    /** One question to consensus and who waits for the answer. */
+    /**
+ * One ReadIndex request and the readers that wait for it.
+ */
     private static final class Round {
         private final List<Reader> readers;
 
@@ -50,7 +49,9 @@ final class ReadPoints {
         this.timeoutNanos = timeoutNanos;
     }
 
-    /** Waits for a point that is new enough for whatever was acknowledged before. */
+    /**
+ * Completes when the local state includes every write acknowledged before this call.
+ */
     CompletableFuture<Outcome.ReadPoint> next() {
         return anyConfirmed ? gathered() : gathered().thenApply(this::noted);
     }
@@ -134,7 +135,9 @@ final class ReadPoints {
         return new ReplicaMetrics.Reads(slow.sum(), failed.sum());
     }
 
-    /** Refuses everybody. */
+    /**
+ * Fails all waiting readers.
+ */
     void close() {
         var everybody = new ArrayList<Reader>();
         synchronized (this) {
@@ -203,7 +206,9 @@ final class ReadPoints {
         answer(readers, new Outcome.ReadPoint(Optional.empty(), false));
     }
 
-    /** Without a leader the readers wait for the next one; anything else they are told. */
+    /**
+ * Without a leader the readers wait for the next one; any other rejection fails them.
+ */
     private void refuse(Round round, Refusal refusal) {
         synchronized (this) {
             if (underWay != round) {

@@ -13,10 +13,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.StateView;
 
 /**
- * One member as everything above sees it: the one door for changes, read points, and the state to
- * read. Nothing here blocks; futures complete within the request deadline (5 s + two election
- * timeouts, etcd's own) on a thread that must not be blocked for long. {@link LocalReplica} is the
- * real one.
+ * One member as the upper layers see it: the single entry point for proposals, ReadIndex and the applied state. Nothing here blocks. Futures complete within the request deadline (5 s + two election timeouts, as in etcd) on a thread that must not be blocked for long. {@link LocalReplica} is the production implementation.
  */
 public interface Replica {
     MemberId self();
@@ -29,10 +26,9 @@ public interface Replica {
     }
 
     /**
-     * As {@link #execute(Command)}.
-     *
-     * @param room for what a write is to be told; asked on the apply thread
-     */
+ * As {@link #execute(Command)}.
+ * @param room the memory budget for the response; used on the apply thread
+ */
     CompletableFuture<Outcome> execute(Command command, AnswerRoom room);
 
     /** Proposes a membership change and waits until this member has applied it. */
@@ -41,33 +37,40 @@ public interface Replica {
     }
 
     /**
-     * Proposes a membership change that counts only while this member leads in a term; 0 for any.
-     */
+ * Proposes a membership change that is valid only while this member leads in the term; 0 for any.
+ */
     CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term);
 
     /** Waits until local state is at least as new as everything acknowledged before this call. */
     CompletableFuture<Outcome.ReadPoint> readPoint();
 
-    /** Moves leadership; completes with empty when it moved. Only the leader can. */
+    /**
+ * Transfers leadership; completes with empty on success. Leader only.
+ */
     CompletableFuture<Optional<Refusal>> transferLeadership(MemberId to);
 
     /** Applied state, readable from any thread without locks; reads see whole batches only. */
     StateView state();
 
-    /** Rings a bell whenever there is more to read, on the apply thread: it must not block. */
+    /**
+ * Adds a listener for newly readable state. It runs on the apply thread and must not block.
+ */
     void onPublication(Runnable bell);
 
     Status status();
 
     /**
-     * Whether it has been up to date since its start; before, it may not know that authentication
-     * is on.
-     */
+ * Whether this member has caught up since it started. Until then it may not know that authentication is enabled.
+ */
     boolean hasCaughtUp();
 
-    /** Care for this member's own copy of the state. */
+    /**
+ * Maintenance of this member's own copy of the state.
+ */
     Upkeep upkeep();
 
-    /** Tells a listener from now on what happens in the v2 tree. */
+    /**
+ * Adds a listener for changes of the v2 tree.
+ */
     void onV2(V2Listener listener);
 }

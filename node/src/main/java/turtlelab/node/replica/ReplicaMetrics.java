@@ -4,13 +4,12 @@ import turtlelab.node.base.Durations;
 import turtlelab.node.replica.upkeep.ImageFigures;
 
 /**
- * Counters since the start, for {@code /metrics}.
- *
- * @param pending proposals under way now
- * @param failed proposals refused or without an answer in time
+ * Counters since startup, for {@code /metrics}.
+ * @param pending proposals in flight
+ * @param failed proposals rejected or timed out
  * @param leaderChanges leaders seen
- * @param commits of the state's file, each with how long it took
- * @param syncs of the same file, behind which the log may be cut
+ * @param commits durations of the state file's commits
+ * @param syncs durations of its syncs, after which the log may be truncated
  */
 public record ReplicaMetrics(
         long pending,
@@ -21,20 +20,18 @@ public record ReplicaMetrics(
         Applying applying,
         Reads reads) {
     /**
-     * How applying goes.
-     *
-     * @param answered entries that somebody here had waited for
-     * @param slow entries that took longer than a tenth of a second
-     * @param installing whether a leader's image is taking the place of this member's state
-     * @param images given to others, and taken in
-     */
+ * Apply statistics.
+ * @param answered entries that a local caller waited for
+ * @param slow entries that took longer than 100 ms
+ * @param installing whether a leader's snapshot is being installed
+ * @param images metrics of sent and received snapshots
+ */
     public record Applying(long answered, long slow, boolean installing, ImageFigures images) {}
 
     /**
-     * Read points that went wrong.
-     *
-     * @param slow not confirmed in time
-     * @param failed refused
-     */
+ * Unsuccessful ReadIndex requests.
+ * @param slow not confirmed in time
+ * @param failed rejected
+ */
     public record Reads(long slow, long failed) {}
 }

@@ -11,12 +11,11 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.index.KeyMemory;
 
 /**
- * What a replica has to know from the outside.
- *
- * @param electionTimeout the cluster's; requests wait for five seconds and two of these, as in etcd
- * @param quotaBytes how much live data the state's file may hold; negative for any amount
- * @param maxCommandBytes larger ones are refused; those of other members are applied all the same
- * @param fatal told when the state file fails
+ * The configuration of a replica.
+ * @param electionTimeout the cluster's; requests time out after five seconds plus two of these, as in etcd
+ * @param quotaBytes how much live data the state file may hold; negative for no limit
+ * @param maxCommandBytes larger commands are rejected, but applied if another member proposed them
+ * @param fatal called when the state file fails
  */
 public record ReplicaSettings(
         MemberId self,
@@ -29,16 +28,24 @@ public record ReplicaSettings(
     /** The largest command in bytes, as etcd's default {@code --max-request-bytes}. */
     public static final int MAX_COMMAND_BYTES = 1536 * 1024;
 
-    /** Members take no larger entry from each other, whatever their flags and heaps are. */
+    /**
+ * The largest entry that members accept from each other, regardless of flags and heap size.
+ */
     public static final int LONGEST_ENTRY = 15 << 20;
 
-    /** Requests under way; more are refused as overload. */
+    /**
+ * Requests in flight; more are rejected as overload.
+ */
     static final int MAX_PENDING = 8192;
 
-    /** Bytes of commands under way; more are refused as overload. */
+    /**
+ * Bytes of commands in flight; more are rejected as overload.
+ */
     static final long MAX_PENDING_BYTES = 2 * HeapShares.REQUESTS;
 
-    /** Keys and values that one answer may hold. */
+    /**
+ * The bytes of keys and values that one response may hold.
+ */
     static final long MOST_ANSWER_BYTES = HeapShares.ONE_ANSWER;
 
     private static final KeyMemory MOST_KEY_MEMORY =
@@ -81,7 +88,9 @@ public record ReplicaSettings(
         return new SpaceGuard.Limits(quotaBytes, MOST_KEY_MEMORY);
     }
 
-    /** The monotonic reading at which a request that comes now has taken too long. */
+    /**
+ * The monotonic deadline of a request that starts now.
+ */
     long deadline() {
         return time.ofCluster().deadline(requestTimeout());
     }

@@ -5,7 +5,9 @@ import turtlelab.node.state.State;
 import turtlelab.node.storage.ImageReader;
 import turtlelab.node.storage.Storage;
 
-/** What upkeep sees of a replica. */
+/**
+ * An adapter that gives maintenance tasks access to a replica's internals.
+ */
 record Room(LocalReplica replica, StateKeeper keeper, CurrentState current, Leadership leadership)
         implements Inside {
     @Override

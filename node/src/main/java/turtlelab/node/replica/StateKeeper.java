@@ -13,9 +13,7 @@ import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.StorageRetired;
 
 /**
- * When the state goes to disk. The log has everything, so none of it is urgent: a commit (into the
- * page cache, by the apply thread, behind the answers) when there is enough or it was long ago; now
- * and then a sync on thread {@code storage}, for only behind that the log may be cut.
+ * A scheduler of the state file's commits and syncs. Neither is urgent, since the WAL has everything. After responding, the apply thread commits to the page cache once enough data or time has accumulated. Thread {@code storage} syncs less often; the log may be truncated only up to the last sync.
  */
 final class StateKeeper implements AutoCloseable {
     private static final int COMMIT_ENTRIES = 4096;
@@ -55,8 +53,8 @@ final class StateKeeper implements AutoCloseable {
     }
 
     /**
-     * Another file took the place of the old one, which may be closed when its readers are gone.
-     */
+ * Switches to a new file. The old one is closed once its readers are done.
+ */
     void replace(Storage next) {
         var old = storage;
         storage = next;
@@ -89,7 +87,9 @@ final class StateKeeper implements AutoCloseable {
         }
     }
 
-    /** The log keeps what is not synced here: so it stays short, with few large writes too. */
+    /**
+ * The WAL retains whatever is not synced here, so the byte limit keeps it short with large writes.
+ */
     private boolean isSyncDue() {
         return committedIndex - syncIndex >= SYNC_ENTRIES
                 || unsyncedBytes >= SYNC_BYTES
@@ -127,9 +127,8 @@ final class StateKeeper implements AutoCloseable {
     }
 
     /**
-     * Forces the last commit to disk now. Any thread but the apply thread. A failure is the end of
-     * this node, whoever asked: the system tells it once only, and the next sync would succeed.
-     */
+ * Syncs the last commit now. Any thread but the apply thread. A failure always stops the node: the OS reports it only once, and the next sync would succeed.
+ */
     void syncNow() {
         var file = storage;
         synchronized (syncing) {
@@ -151,7 +150,7 @@ final class StateKeeper implements AutoCloseable {
         try {
             syncNow();
         } catch (RuntimeException _) {
-            // The file was replaced by one that is on disk, or the end of this node is told.
+            // The file was replaced by a durable one, or the fatal handler has been called.
         } finally {
             syncing.set(false);
         }

@@ -3,11 +3,17 @@ package turtlelab.node.replica;
 import java.util.List;
 import turtlelab.node.state.v2.V2Result;
 
-/** Hears what happens in the v2 tree of this member. On the apply thread: do not block. */
+/**
+ * A listener for changes of this member's v2 tree. Runs on the apply thread and must not block.
+ */
 public interface V2Listener {
-    /** Readers can see these answers now; in the order of the log, refusals among them. */
+    /**
+ * These results are now visible to readers. They are in log order and include errors.
+ */
     void happened(List<V2Result> answers);
 
-    /** A leader's image took the place of the tree: nobody was told what happened meanwhile. */
+    /**
+ * A leader's snapshot replaced the tree; the events in between were not reported.
+ */
     void replaced();
 }

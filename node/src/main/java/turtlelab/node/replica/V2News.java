@@ -6,7 +6,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.node.state.Result;
 import turtlelab.node.state.v2.V2Result;
 
-/** What happened in the v2 tree during a batch, for whoever wants to hear. Apply thread. */
+/**
+ * A buffer that collects the v2 results of a batch and publishes them to listeners. Apply thread.
+ */
 final class V2News {
     private final List<V2Listener> listeners = new CopyOnWriteArrayList<>();
     private final List<V2Result> answers = new ArrayList<>();
@@ -22,7 +24,9 @@ final class V2News {
         }
     }
 
-    /** The batch can be seen now. */
+    /**
+ * Publishes the results, once the batch is visible to readers.
+ */
     void tell() {
         if (!answers.isEmpty()) {
             listeners.forEach(listener -> listener.happened(answers));
@@ -30,7 +34,9 @@ final class V2News {
         }
     }
 
-    /** An image took the tree's place. */
+    /**
+ * Reports that a snapshot replaced the tree.
+ */
     void replaced() {
         listeners.forEach(V2Listener::replaced);
     }

@@ -1,4 +1,6 @@
-/** Joins agreement and state: propose, wait, apply, answer; read points. */
+/**
+ * The link between consensus and state: proposing, applying and completing commands, and ReadIndex.
+ */
 @NullMarked
 package turtlelab.node.replica;
 

@@ -7,7 +7,9 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** How much is made of the SHA-256 at the end of a snapshot. Refusals are in etcd's words. */
+/**
+ * A policy for the SHA-256 at the end of a snapshot. Errors use etcd's texts.
+ */
 public enum Checksum {
     REQUIRED,
     /** The database of a stopped etcd has none. */
@@ -16,21 +18,20 @@ public enum Checksum {
 
     static final int BYTES = 32;
 
-    /** A look at the content of a file. */
+    /**
+ * A read of a file's content.
+ */
     interface Look<T> {
         T take() throws IOException;
     }
 
     /**
-     * Compares a file with its checksum on a second thread, while the content is looked at. A wrong
-     * checksum is told rather than what the look has stumbled over.
-     */
+ * Verifies the checksum on a second thread while the content is read. A checksum mismatch takes precedence over a read error.
+ */
     <T> T checkDuring(Source source, Look<T> look) throws IOException {
         if (this == REQUIRED && !source.hasChecksum()) {
             throw new SnapshotFile.Refused(
-                    "snapshot missing hash but --skip-hash-check=false (a snapshot without it was"
-                            + " cut; for the member/snap/db of a stopped etcd, give"
-                            + " --skip-hash-check)");
+                    "snapshot missing hash but --skip-hash-check=false (the snapshot is truncated; for the member/snap/db of a stopped etcd, pass --skip-hash-check)");
         }
         if (this == IGNORED || !source.hasChecksum()) {
             return look.take();
@@ -74,7 +75,7 @@ public enum Checksum {
         try {
             return MessageDigest.getInstance("SHA-256");
         } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java has SHA-256", e);
+            throw new IllegalStateException("SHA-256 is not available", e);
         }
     }
 

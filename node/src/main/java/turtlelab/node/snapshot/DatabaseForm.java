@@ -11,15 +11,12 @@ import turtlelab.node.snapshot.etcd.EtcdImport;
 import turtlelab.node.storage.ImageSink;
 
 /**
- * A database of etcd.
- *
- * @param isBare whether it has no checksum, and so comes out of a data dir
+ * A snapshot in etcd's bbolt format.
+ * @param isBare whether it has no checksum, and so comes from a data dir
  */
 record DatabaseForm(BoltFile file, boolean isBare) implements Form {
     private static final String MAY_LAG =
-            "this is a member's database, not a snapshot: it ends at index %d of the log. Later"
-                    + " writes are in member/wal alone, if the member was killed or was behind."
-                    + " To have them, start it and use `etcdctl snapshot save`";
+            "this is a member's database, not a snapshot: it ends at index %d of the log. If the member was killed or was behind, later writes are only in member/wal. To include them, start it and use `etcdctl snapshot save`";
 
     @Override
     public Inventory check() throws IOException {
@@ -41,7 +38,9 @@ record DatabaseForm(BoltFile file, boolean isBare) implements Form {
         content.finish();
     }
 
-    /** What was read while etcd wrote may look whole or damaged, and be neither. */
+    /**
+ * A file that etcd modified during the read may wrongly look intact or damaged.
+ */
     private void walk(BoltSink sink) throws IOException {
         try {
             file.read(sink);
@@ -59,7 +58,9 @@ record DatabaseForm(BoltFile file, boolean isBare) implements Form {
         }
     }
 
-    /** Sums and counts as etcdctl does. */
+    /**
+ * A sink that hashes and counts entries as etcdctl does.
+ */
     private static final class Count implements BoltSink {
         private final BoltSink next;
         private final CRC32C sum = new CRC32C();

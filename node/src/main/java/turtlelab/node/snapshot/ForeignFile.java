@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.node.base.Bytes;
 
-/** Says what a file is that is no snapshot, as far as its first bytes tell. */
+/**
+ * A detector that describes a file that is not a snapshot, from its first bytes.
+ */
 final class ForeignFile {
-    /** Bytes that are looked at. */
+    /**
+ * The number of bytes inspected.
+ */
     static final int FRONT = 512;
 
     private record Kind(String front, String words) {}
@@ -34,7 +38,6 @@ final class ForeignFile {
                 .map(Kind::words)
                 .findFirst()
                 .orElse(
-                        "it is no snapshot of etcd or turtled, or an encrypted one, or its start is"
-                                + " damaged");
+                        "it is not an etcd or turtled snapshot, or it is encrypted, or its header is damaged");
     }
 }

@@ -3,11 +3,17 @@ package turtlelab.node.snapshot;
 import java.io.IOException;
 import turtlelab.node.storage.ImageSink;
 
-/** How a file holds a state. Both methods throw, with the reason, where it is not whole. */
+/**
+ * The content of a snapshot file in one of its formats. Both methods throw, with the reason, if it is damaged.
+ */
 sealed interface Form permits DatabaseForm, ImageForm {
-    /** Reads all of it, and keeps nothing. */
+    /**
+ * Validates all content without retaining it.
+ */
     Inventory check() throws IOException;
 
-    /** Tells the state as tables; the mark is not told. */
+    /**
+ * Sends the state's tables to the sink, without the metadata.
+ */
     void read(ImageSink sink) throws IOException;
 }

@@ -10,7 +10,9 @@ import turtlelab.node.storage.ImageFormat;
 import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Mark;
 
-/** What earlier builds saved: an image as a leader sends it, and zeros up to a whole block. */
+/**
+ * A snapshot saved by earlier builds: the stream that a leader sends, zero-padded to a whole block.
+ */
 record ImageForm(Source source) implements Form {
     @Override
     public Inventory check() throws IOException {
@@ -34,7 +36,7 @@ record ImageForm(Source source) implements Form {
                     }
                 });
         if (!decoder.ended()) {
-            throw new IOException("the image of the state is damaged: it is not whole");
+            throw new IOException("the state snapshot is damaged: it is incomplete");
         }
     }
 

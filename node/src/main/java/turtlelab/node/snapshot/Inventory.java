@@ -3,12 +3,11 @@ package turtlelab.node.snapshot;
 import java.util.List;
 
 /**
- * What a look at all of a file has found; its numbers are those of {@code snapshot status}.
- *
+ * The result of validating a file, with the numbers of {@code snapshot status}.
  * @param hash of all entries
- * @param entries of all kinds; more than there are keys
+ * @param entries of all kinds, so more than the number of keys
  * @param bytes without the checksum
- * @param warnings what somebody who restores it should know
+ * @param warnings to show on restore
  */
 public record Inventory(
         long hash, long revision, long entries, long bytes, List<String> warnings) {}

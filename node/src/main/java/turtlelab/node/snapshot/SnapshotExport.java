@@ -7,9 +7,13 @@ import turtlelab.node.bolt.BoltWriter;
 import turtlelab.node.snapshot.etcd.EtcdContent;
 import turtlelab.node.storage.ImageReader;
 
-/** An image as it goes to clients: a database of etcd in pieces, then the SHA-256 of them all. */
+/**
+ * A snapshot stream for clients: an etcd database in chunks, then its SHA-256.
+ */
 public final class SnapshotExport {
-    /** etcd sends 32 KiB, with which its etcdctl spends more time on messages than on bytes. */
+    /**
+ * etcd sends 32 KiB, at which size its etcdctl spends most of its time on per-message overhead.
+ */
     private static final int PIECE_BYTES = 256 << 10;
 
     private final Receiver receiver;
@@ -17,13 +21,14 @@ public final class SnapshotExport {
     private ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
     private long remaining;
 
-    /** Who gets the pieces, and may keep them. */
+    /**
+ * A consumer of chunks, which may retain them.
+ */
     public interface Receiver {
         /**
-         * Takes the next one.
-         *
-         * @param remaining bytes of the database that are still to come
-         */
+ * Accepts the next chunk.
+ * @param remaining bytes of the database that are still to come
+ */
         void take(ByteBuffer piece, long remaining) throws IOException;
     }
 
@@ -32,7 +37,9 @@ public final class SnapshotExport {
         this.remaining = size;
     }
 
-    /** Reads the image twice, the second time only as fast as the receiver takes. */
+    /**
+ * Reads the snapshot twice, the second time at the receiver's pace.
+ */
     public static void send(ImageReader image, Receiver receiver) throws IOException {
         var database = new BoltWriter(new EtcdContent(image));
         var export = new SnapshotExport(receiver, database.size());

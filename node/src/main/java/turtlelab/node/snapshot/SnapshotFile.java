@@ -14,8 +14,7 @@ import turtlelab.node.storage.ImageFormat;
 import turtlelab.node.storage.ImageSink;
 
 /**
- * A file that can be restored: a snapshot of turtled or etcd, or the database of a stopped etcd.
- * Opening checks all of it, so whatever is not whole is refused before it is used.
+ * A file that can be restored: a snapshot of turtled or etcd, or the database of a stopped etcd. Opening validates all of it, so a damaged file is rejected before use.
  */
 public final class SnapshotFile implements Closeable {
     private final Path path;
@@ -30,7 +29,9 @@ public final class SnapshotFile implements Closeable {
         this.inventory = form.check();
     }
 
-    /** A file that is no snapshot, or a damaged one. The message is meant for people. */
+    /**
+ * Thrown when a file is damaged or not a snapshot. The message is user-facing.
+ */
     public static final class Refused extends IOException {
         private static final long serialVersionUID = 1;
 
@@ -40,10 +41,9 @@ public final class SnapshotFile implements Closeable {
     }
 
     /**
-     * Opens a file and checks it from front to end.
-     *
-     * @throws Refused when it is not whole
-     */
+ * Opens and fully validates a file.
+ * @throws Refused if it is damaged
+ */
     public static SnapshotFile open(Path path, Checksum checksum) throws IOException {
         var channel = channel(path);
         try {
@@ -61,16 +61,17 @@ public final class SnapshotFile implements Closeable {
         return inventory;
     }
 
-    /** What somebody who restores it should know. */
+    /**
+ * The warnings to show on restore.
+ */
     public List<String> warnings() {
         return inventory.warnings().stream().map(it -> path + ": " + it).toList();
     }
 
     /**
-     * Tells the tables of its state.
-     *
-     * @throws Refused when it has changed since it was opened
-     */
+ * Sends the state's tables to the sink.
+ * @throws Refused if the file has changed since it was opened
+ */
     public void read(ImageSink sink) throws IOException {
         try {
             form.read(sink);
@@ -100,7 +101,9 @@ public final class SnapshotFile implements Closeable {
         }
     }
 
-    /** Else it is a database, or refused. */
+    /**
+ * False for a bbolt database; throws for any other format.
+ */
     private static boolean isImage(Bytes front) throws IOException {
         if (!ImageFormat.beginsWith(front) && !BoltFile.beginsWith(front)) {
             throw new IOException(ForeignFile.what(front));

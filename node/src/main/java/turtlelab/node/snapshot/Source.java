@@ -5,17 +5,23 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import turtlelab.node.base.Bytes;
 
-/** The bytes of a snapshot file, whatever its form. */
+/**
+ * The bytes of a snapshot file in any format.
+ */
 record Source(FileChannel channel, long size) {
     private static final int BLOCK = 512;
     private static final int PIECE = 1 << 18;
 
-    /** Who takes a part of the content, and must not keep it. */
+    /**
+ * A consumer of content chunks, which must not retain them.
+ */
     interface Piece {
         void take(ByteBuffer bytes) throws IOException;
     }
 
-    /** The content fills whole blocks, so the length tells; etcdctl knows it the same way. */
+    /**
+ * The content fills whole blocks, so the length shows this; etcdctl uses the same test.
+ */
     boolean hasChecksum() {
         return size % BLOCK == Checksum.BYTES;
     }
@@ -24,7 +30,9 @@ record Source(FileChannel channel, long size) {
         return hasChecksum() ? size - Checksum.BYTES : size;
     }
 
-    /** So many bytes, or as many as there are. */
+    /**
+ * Reads up to {@code count} bytes.
+ */
     Bytes bytes(long from, int count) throws IOException {
         var bytes = ByteBuffer.allocate((int) Math.min(count, size - from));
         return Bytes.wrap(filled(bytes, from).array());

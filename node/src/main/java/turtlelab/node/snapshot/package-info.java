@@ -1,4 +1,6 @@
-/** Snapshot files: the state as it goes to a client, and whatever may be restored. */
+/**
+ * Snapshot files: export to clients, and reading for restore.
+ */
 @NullMarked
 package turtlelab.node.snapshot;
 

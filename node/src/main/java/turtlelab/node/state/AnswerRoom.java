@@ -1,17 +1,22 @@
 package turtlelab.node.state;
 
 /**
- * Where what one request is told finds room beside the answers to all others. It says nothing of
- * what a write does: that happens whether there is room to tell of it or not.
+ * One request's share of the memory budget for all responses. It does not affect writes, which are applied whether or not their response fits.
  */
 @FunctionalInterface
 public interface AnswerRoom {
-    /** Nobody waits for the answer: nothing is read for its sake. */
+    /**
+ * No client waits for the response, so nothing is read for it.
+ */
     AnswerRoom NOBODY_WAITS = _ -> false;
 
-    /** Beside no others. */
+    /**
+ * No shared limit.
+ */
     AnswerRoom ALONE = _ -> true;
 
-    /** Takes so many bytes of keys and values more; false when they do not fit. Never blocks. */
+    /**
+ * Reserves more bytes of keys and values; false if they do not fit. Never blocks.
+ */
     boolean take(long bytes);
 }

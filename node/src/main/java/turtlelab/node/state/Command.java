@@ -11,8 +11,7 @@ import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
 
 /**
- * The only way to change anything. Commands are what the log holds; chance, time and identities are
- * decided before one is made, so that every member applies it alike.
+ * A state change, as stored in the log. There is no other way to change the state. Randomness, time and ids are fixed before a command is created, so that every member applies it identically.
  */
 public sealed interface Command {
 
@@ -20,24 +19,26 @@ public sealed interface Command {
     record Write(Operation operation) implements Command {}
 
     /**
-     * A write that a leader decided. Counts only in the log of its term, so that one who was
-     * deposed without knowing it changes nothing any more.
-     */
+ * A write decided by a leader. It takes effect only if logged in that leader's term, which fences a deposed leader.
+ */
     record WriteInTerm(Operation operation, long term) implements Command {}
 
-    /** Forgets v3 revisions older than the given one (thrown away later, in the background). */
+    /**
+ * Compacts v3 revisions older than the given one; they are removed later, in the background.
+ */
     record Compact(long revision) implements Command {}
 
     /** A new lease under an id that its proposer chose. */
     record GrantLease(long id, long ttlSeconds) implements Command {}
 
-    /** Ends a lease; its keys go with it. */
+    /**
+ * Revokes a lease and deletes its keys.
+ */
     record RevokeLease(long id) implements Command {}
 
     /**
-     * Ends leases that ran out by the clock of the leader, one after the other. Counts only in the
-     * term of that leader: the next one may have given them time again.
-     */
+ * Revokes, in order, leases that expired by the leader's clock. It takes effect only in that leader's term, since the next leader may have extended them.
+ */
     record ExpireLeases(List<Long> ids, long term) implements Command {
         public ExpireLeases {
             ids = List.copyOf(ids);
@@ -50,28 +51,37 @@ public sealed interface Command {
     /** A change of users and roles of the v2 API. */
     record V2Auth(V2AuthCommand command) implements Command {}
 
-    /** A started member tells its name and where clients reach it. */
+    /**
+ * Publishes a started member's name and client URLs.
+ */
     record PublishMember(MemberId id, String name, List<String> clientUrls) implements Command {}
 
-    /** The API level that all members speak, such as {@code 3.4.0}. */
+    /**
+ * The API level that all members support, such as {@code 3.4.0}.
+ */
     record SetClusterVersion(String version) implements Command {}
 
-    /** Something is wrong with a member; from now on some commands are refused. */
+    /**
+ * Raises a member's alarm, after which some commands are rejected.
+ */
     record RaiseAlarm(RaisedAlarm alarm) implements Command {}
 
-    /** The cause of an alarm is gone. */
+    /**
+ * Clears an alarm.
+ */
     record DisarmAlarm(RaisedAlarm alarm) implements Command {}
 
     /** A change of users and roles of the v3 API. */
     record ChangeAccounts(AccountChange change) implements Command {}
 
-    /** Tells every member of a token, by its digest. Changes no state. */
+    /**
+ * Distributes a token's digest to every member. Changes no state.
+ */
     record LogIn(Bytes digest, Asker asker) implements Command {}
 
     /**
-     * A command in somebody's name; any other is nobody's. What he may do is judged when it is
-     * applied.
-     */
+ * A command with its user; all others are anonymous. It is authorized when it is applied.
+ */
     record Asked(Asker asker, Command command) implements Command {}
 
     /** Wraps a command with the user who sent it. An anonymous command stays as it is. */

@@ -3,9 +3,7 @@ package turtlelab.node.state;
 import turtlelab.node.base.Count;
 
 /**
- * How often each operation was done on this member since it opened its state, as etcd counts them:
- * each look at the store is a range, those of compares and of {@code prev_kv} too, and each step
- * with more than one operation is a transaction. Any thread; no part of the state.
+ * Counters of this member's operations since it opened its state, counted as in etcd: each store lookup is a range, including those for compares and {@code prev_kv}, and each step with more than one operation is a transaction. Thread-safe; not replicated.
  */
 public final class KvCounts {
     private final Count puts = new Count();
@@ -47,7 +45,9 @@ public final class KvCounts {
         }
     }
 
-    /** For the next request. */
+    /**
+ * Creates the counter of one request.
+ */
     public Tally tally() {
         return new Tally();
     }
@@ -56,7 +56,9 @@ public final class KvCounts {
         return puts.sum();
     }
 
-    /** Deletions asked for, whether or not there was anything to delete, and keys of leases. */
+    /**
+ * Delete requests, whether or not they matched a key, and keys deleted with their lease.
+ */
     public long deletions() {
         return deletions.sum();
     }

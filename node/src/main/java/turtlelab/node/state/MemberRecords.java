@@ -10,8 +10,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.storage.Table;
 
 /**
- * What members published about themselves, beside what consensus says about them; and the cluster
- * version. Apply thread; {@link #table} is immutable and for everybody.
+ * A store of the members' published attributes, their Raft configuration and the cluster version. Apply thread only; {@link #table} is immutable and may be shared.
  */
 public final class MemberRecords {
     public static final String TABLE = "members";
@@ -26,7 +25,9 @@ public final class MemberRecords {
     private String clusterVersion = UNDECIDED;
     private MemberTable current = new MemberTable(new TreeMap<>());
 
-    /** A member as consensus knows it. */
+    /**
+ * A member's Raft configuration.
+ */
     public record Place(MemberId id, List<String> peerUrls, boolean learner) {}
 
     private record Attributes(String name, List<String> clientUrls) {
@@ -45,7 +46,9 @@ public final class MemberRecords {
         }
     }
 
-    /** Notes who there is; what others had published is forgotten. */
+    /**
+ * Sets the members, and drops the attributes of all others.
+ */
     void areAt(Collection<Place> places) {
         var members = new TreeMap<MemberId, MemberTable.MemberInfo>();
         for (var place : places) {
@@ -60,7 +63,9 @@ public final class MemberRecords {
         current = new MemberTable(members);
     }
 
-    /** Notes what a member says about itself; false when there is no such member. */
+    /**
+ * Stores a member's attributes; false if there is no such member.
+ */
     boolean publish(Command.PublishMember publication) {
         var id = publication.id();
         var known = current.find(id);

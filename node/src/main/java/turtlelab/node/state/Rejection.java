@@ -17,9 +17,13 @@ public enum Rejection {
     LEASE_EXISTS,
     LEASE_TTL_TOO_LARGE,
     REQUEST_TOO_LARGE,
-    /** What the request asked to be told does not fit. If it was to write, it has written. */
+    /**
+ * The response is too large. A write has still been applied.
+ */
     ANSWER_TOO_LARGE,
-    /** It does not fit beside the answers to others; else the same. */
+    /**
+ * The shared response budget is exhausted. A write has still been applied.
+ */
     ANSWERS_CROWDED,
     NO_SPACE,
     CORRUPT,

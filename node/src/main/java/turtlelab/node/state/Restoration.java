@@ -13,14 +13,14 @@ import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.Table;
 
 /**
- * Fills a new storage with the state of another cluster's image, as the state that a new cluster
- * begins with. Keys of both APIs and leases stay; what belonged to members (names, alarms, the
- * cluster version) does not.
+ * A sink that restores another cluster's snapshot into a new storage, as the initial state of a new cluster. Keys of both APIs and leases are kept; member names, alarms and the cluster version are dropped.
  */
 public final class Restoration implements ImageSink {
     private static final Set<String> OF_MEMBERS = Set.of(MemberRecords.TABLE, Alarms.TABLE);
 
-    /** MVStore keeps a buffer of up to 4 MiB for its next commit; a larger one grows anew. */
+    /**
+ * MVStore reuses a commit buffer of up to 4 MiB; a larger one is reallocated each time.
+ */
     private static final long COMMIT_BYTES = Math.min(HeapShares.UNCOMMITTED, 2 << 20);
 
     private final Storage storage;
@@ -28,7 +28,9 @@ public final class Restoration implements ImageSink {
     private String name = "";
     private long revision = KvStore.FIRST_REVISION;
 
-    /** Into an empty storage, which stays the caller's. */
+    /**
+ * Restores into an empty storage, which the caller still owns.
+ */
     public Restoration(Storage storage) {
         this.storage = storage;
     }
@@ -54,13 +56,12 @@ public final class Restoration implements ImageSink {
     }
 
     /**
-     * Completes it: durable on return.
-     *
-     * @param mark where the new cluster begins
-     * @param skipped revisions to leave out behind the newest one
-     * @param compacted whether to declare all of them compacted
-     * @return the revision that the new cluster begins with
-     */
+ * Completes the restore; durable on return.
+ * @param mark the new cluster's initial log position
+ * @param skipped how far to bump the revision
+ * @param compacted whether to mark all revisions as compacted
+ * @return the new cluster's initial revision
+ */
     public long finish(Mark mark, long skipped, boolean compacted) {
         if (skipped > 0 || compacted) { // opening the store reads all of it once more
             KvStore.open(storage).skip(skipped, compacted);

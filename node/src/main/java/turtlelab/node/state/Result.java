@@ -6,21 +6,33 @@ import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.auth.V2AuthAnswer;
 
-/** What applying a command said. A refusal is a deterministic answer like any other. */
+/**
+ * The result of applying a command. A rejection is as deterministic as any other result.
+ */
 public sealed interface Result {
-    /** Done, and there is nothing more to say. */
+    /**
+ * Success without data.
+ */
     record Done() implements Result {}
 
-    /** The v3 answer and the store's revision behind it. */
+    /**
+ * The v3 response and the store's revision after it.
+ */
     record Kv(KvResult answer, long revision) implements Result {}
 
-    /** The v2 answer (success or error) with the tree's index. */
+    /**
+ * The v2 response (success or error) with the tree's index.
+ */
     record V2(V2Result answer) implements Result {}
 
-    /** What became of a change of v2 users and roles. */
+    /**
+ * The result of a change to v2 users and roles.
+ */
     record V2Auth(V2AuthAnswer answer) implements Result {}
 
-    /** The alarms that a change of alarms was about: none when there was nothing to disarm. */
+    /**
+ * The alarms raised or disarmed; empty if there was nothing to disarm.
+ */
     record Alarmed(List<RaisedAlarm> alarms) implements Result {
         public Alarmed {
             alarms = List.copyOf(alarms);

@@ -26,13 +26,7 @@ import turtlelab.node.state.v2.tree.V2Tree;
 import turtlelab.node.storage.Storage;
 
 /**
- * The replicated state: the v3 store, leases, the v2 tree, what members published, the cluster
- * version, alarms. Pure: equal commands in equal order give equal states, answers and hashes on
- * every member.
- *
- * <p>Changed by the apply thread alone; readers see what {@link #publish} let them see last. What
- * was applied reaches the tables at once or, at the latest, with {@link #save}, which belongs
- * before every commit of the storage.
+ * The replicated state: the v3 store, leases, the v2 tree, member attributes, the cluster version and alarms. Deterministic: the same commands in the same order give the same state, results and hashes on every member. <p>Only the apply thread changes it; readers see it as of the last {@link #publish}. Changes reach the tables immediately or on {@link #save}, which must precede every storage commit.
  */
 public final class State implements StateView {
     private final Storage storage;
@@ -62,45 +56,39 @@ public final class State implements StateView {
     }
 
     /**
-     * What the storage holds; the membership is told by {@link #membersAre} before anything else.
-     */
+ * Loads the state from a storage. Call {@link #membersAre} before anything else.
+ */
     public static State open(Storage storage) {
         return open(storage, KvStore.Bounds.NONE);
     }
 
     /**
-     * As {@link #open(Storage)}.
-     *
-     * @param bounds of a request; whoever writes it in parts calls {@link #save} before, and the
-     *     parts stand for the state before the command being applied
-     */
+ * As {@link #open(Storage)}.
+ * @param bounds per-request limits; a partial flush must call {@link #save} first, and represents the state before the current command
+ */
     public static State open(Storage storage, KvStore.Bounds bounds) {
         return new State(storage, leases -> KvStore.open(storage, leases, bounds));
     }
 
     /**
-     * What another storage holds, to take the place of this state, which changes no more. The
-     * bounds are the same.
-     */
+ * Loads the state that replaces this one, with the same limits. This one must no longer change.
+ */
     public State successor(Storage next) {
         return new State(next, leases -> kv.successor(next, leases));
     }
 
     /**
-     * The one switch. A refusal is a result like any other, and then nothing has changed.
-     *
-     * @param term of the leader who put the command into the log
-     */
+ * Applies a command. A rejection is an ordinary result and changes nothing.
+ * @param term of the leader that appended the command
+ */
     public Result apply(Command command, long term) {
         return apply(command, term, AnswerRoom.ALONE);
     }
 
     /**
-     * As {@link #apply(Command, long)}.
-     *
-     * @param room for what is read in a write of the v3 key space, if anybody waits for the result:
-     *     else that is left out of it
-     */
+ * As {@link #apply(Command, long)}.
+ * @param room the budget for data that a v3 write returns; the data is omitted if no client waits for it
+ */
     public Result apply(Command command, long term, AnswerRoom room) {
         var asker = command instanceof Command.Asked asked ? asked.asker() : Asker.NOBODY;
         var forbidden =
@@ -163,8 +151,8 @@ public final class State implements StateView {
     }
 
     /**
-     * Who belongs to the cluster, as consensus has it; attributes of everybody else are forgotten.
-     */
+ * Sets the Raft membership, and drops the attributes of all other members.
+ */
     public void membersAre(Collection<MemberRecords.Place> places) {
         members.areAt(places);
     }
@@ -180,7 +168,9 @@ public final class State implements StateView {
         }
     }
 
-    /** Lets readers see everything up to a position of the log. */
+    /**
+ * Makes everything up to a log index visible to readers.
+ */
     public void publish(long appliedIndex) {
         kv.publish();
         published = moment(appliedIndex);
@@ -191,7 +181,9 @@ public final class State implements StateView {
         v2.save(v2Entries, v2Events);
     }
 
-    /** The state behind the entry that was applied last. Apply thread. */
+    /**
+ * A hash checkpoint after the last applied entry. Apply thread.
+ */
     public Cut cut(long index) {
         return new Cut(
                 index,
@@ -202,7 +194,7 @@ public final class State implements StateView {
     }
 
     /** A checksum of everything that is published at one moment. Any thread, slow. */
-    @SuppressWarnings("ReferenceEquality") // Another object is another moment.
+    @SuppressWarnings("ReferenceEquality") // Each publish creates a new object.
     public int hash() {
         while (true) {
             var moment = published;
@@ -220,7 +212,9 @@ public final class State implements StateView {
         }
     }
 
-    /** Whether a compaction still has work left that {@link #publish} goes on with. Any thread. */
+    /**
+ * Whether a compaction has work left for {@link #publish}. Any thread.
+ */
     public boolean isCompacting() {
         return kv.isCompacting();
     }

@@ -10,8 +10,7 @@ import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.auth.V2AuthView;
 
 /**
- * The applied state for readers: safe from any thread, without locks, whole batches only. Each call
- * to a sub-view reads the newest published moment.
+ * A lock-free, thread-safe view of the applied state that shows only whole batches. Each call to a sub-view reads the latest published state.
  */
 public interface StateView {
     KvView kv();
@@ -21,7 +20,9 @@ public interface StateView {
     /** Users and roles of the v3 API. */
     Accounts accounts();
 
-    /** Who may do what, now. */
+    /**
+ * The authorizer for the current accounts.
+ */
     default Rights rights() {
         return new Rights(accounts(), leases());
     }
@@ -34,10 +35,14 @@ public interface StateView {
     /** Members with what they have published about themselves. */
     MemberTable members();
 
-    /** Such as {@code 3.4.0}; {@code not_decided} before the first leader said so. */
+    /**
+ * Such as {@code 3.4.0}; {@code not_decided} until the first leader sets it.
+ */
     String clusterVersion();
 
-    /** The alarms that are on, by kind, then by member. */
+    /**
+ * The active alarms, by kind, then by member.
+ */
     List<RaisedAlarm> alarms();
 
     /** Position of the last entry in this state. */

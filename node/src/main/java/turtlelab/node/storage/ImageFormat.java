@@ -9,9 +9,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * An image as bytes: frames of {@code kind (1), length (4), body}. First the header (magic, format
- * and mark), then for each table its name followed by its entries in order ({@code key length (4),
- * key, value}), last the number of entries and the CRC32C of every byte before it.
+ * The stream format of a state snapshot: frames of {@code kind (1), length (4), body}. First the header (magic, format and metadata), then for each table its name followed by its entries in order ({@code key length (4), key, value}), last the number of entries and the CRC32C of every byte before it.
  */
 public final class ImageFormat {
     static final int FRAME_LIMIT = 64 << 20;
@@ -25,14 +23,18 @@ public final class ImageFormat {
 
     private ImageFormat() {}
 
-    /** Whether these first bytes are those of an image. */
+    /**
+ * Whether these bytes are the start of a state snapshot.
+ */
     public static boolean beginsWith(Bytes front) {
         var end = FRAME_HEADER + MAGIC.length;
         return front.length() >= end
                 && Arrays.equals(front.raw(), FRAME_HEADER, end, MAGIC, 0, MAGIC.length);
     }
 
-    /** Makes frames; they are taken away in pieces of any size. */
+    /**
+ * A frame encoder whose output is drained in chunks of any size.
+ */
     static final class Encoder {
         private final CRC32C crc = new CRC32C();
         private ByteBuffer pending = ByteBuffer.allocate(0);
@@ -83,8 +85,8 @@ public final class ImageFormat {
     }
 
     /**
-     * Reads frames out of pieces of any size; refuses the first byte that is not as it should be.
-     */
+ * A frame decoder that accepts chunks of any size and fails at the first invalid byte.
+ */
     public static final class Decoder {
         private final ImageSink sink;
         private final CRC32C crc = new CRC32C();
@@ -122,7 +124,9 @@ public final class ImageFormat {
             return last == END && size == 0;
         }
 
-        /** Whether the image is whole, whatever may follow it. */
+        /**
+ * Whether the end frame was read, whatever follows it.
+ */
         public boolean ended() {
             return last == END;
         }
@@ -153,9 +157,9 @@ public final class ImageFormat {
 
         private void header(ByteBuffer body) throws IOException {
             var magic = take(body, MAGIC.length);
-            require(Arrays.equals(magic, MAGIC), "not an image, or of another format");
+            require(Arrays.equals(magic, MAGIC), "unknown format");
             var mark = Bytes.wrap(take(body, body.remaining()));
-            require(Mark.isDecodable(mark), "no mark");
+            require(Mark.isDecodable(mark), "invalid metadata");
             sink.header(Mark.decoded(mark));
         }
 
@@ -167,7 +171,7 @@ public final class ImageFormat {
         }
 
         private void end(ByteBuffer body, int sum) throws IOException {
-            require(body.remaining() == Long.BYTES + Integer.BYTES, "a short end");
+            require(body.remaining() == Long.BYTES + Integer.BYTES, "a short end frame");
             require(body.getLong() == entries, "entries are missing");
             require(body.getInt() == sum, "wrong checksum");
         }
@@ -182,7 +186,7 @@ public final class ImageFormat {
 
     static void require(boolean holds, @Nullable String otherwise) throws IOException {
         if (!holds) {
-            throw new IOException("the image of the state is damaged: " + otherwise);
+            throw new IOException("the state snapshot is damaged: " + otherwise);
         }
     }
 }

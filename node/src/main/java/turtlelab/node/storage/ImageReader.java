@@ -12,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * A pinned image of all tables as a stream of bytes, read from front to end, once, by one thread.
- * At no time is more than one entry of it in the heap. The form is {@link ImageFormat}'s.
+ * A pinned snapshot of all tables as a byte stream in {@link ImageFormat}, read once, sequentially, by one thread. At most one entry is in the heap at a time.
  */
 public final class ImageReader implements AutoCloseable {
     private final Runnable unpin;
@@ -33,12 +32,16 @@ public final class ImageReader implements AutoCloseable {
         encoder.header(mark);
     }
 
-    /** What the image stands for. */
+    /**
+ * The snapshot's log position and membership.
+ */
     public Mark mark() {
         return mark;
     }
 
-    /** Walks over one table from its start, however much has been read. */
+    /**
+ * Iterates over one table from its start, independently of the stream position.
+ */
     public Table.Entries entries(String table) {
         return contents.stream()
                 .filter(it -> it.name.equals(table))
@@ -47,7 +50,9 @@ public final class ImageReader implements AutoCloseable {
                 .orElseThrow(() -> new IllegalArgumentException("no table " + table));
     }
 
-    /** The same moment without these tables, from its start; good while this one is open. */
+    /**
+ * A new reader of this snapshot without these tables; valid while this one is open.
+ */
     public ImageReader without(Set<String> names) {
         var rest = contents.stream().filter(it -> !names.contains(it.name)).toList();
         return new ImageReader(() -> {}, mark, rest);
@@ -61,7 +66,9 @@ public final class ImageReader implements AutoCloseable {
         return count == 0 && into.hasRemaining() ? -1 : count;
     }
 
-    /** Has something done when nobody reads this image any more. */
+    /**
+ * Sets an action to run on close.
+ */
     public ImageReader whenClosed(Runnable next) {
         whenClosed = next;
         return this;
@@ -90,7 +97,9 @@ public final class ImageReader implements AutoCloseable {
         return true;
     }
 
-    /** The roots are immutable, so what the image shows is fixed here and now. */
+    /**
+ * The roots are immutable, so this fixes the snapshot's content.
+ */
     static List<Content> contents(Storage storage, MVStore store) {
         var contents = new ArrayList<Content>();
         for (var name : store.getMapNames().stream().sorted().toList()) {
@@ -102,7 +111,9 @@ public final class ImageReader implements AutoCloseable {
         return contents;
     }
 
-    /** A table as it was. */
+    /**
+ * A table at the time of the snapshot.
+ */
     record Content(String name, RootReference<byte[], byte[]> root) {
         Cursor<byte[], byte[]> entries() {
             return new Cursor<>(root, null, null);

@@ -3,9 +3,13 @@ package turtlelab.node.storage;
 import java.io.IOException;
 import turtlelab.node.base.Bytes;
 
-/** Who is told what an image holds, from front to end: its mark, then each table's entries. */
+/**
+ * A consumer of a snapshot's content, in order: its metadata, then each table's entries.
+ */
 public interface ImageSink {
-    /** Hears all and keeps nothing: for those who only want it checked. */
+    /**
+ * Discards everything; used for validation.
+ */
     ImageSink NOBODY =
             new ImageSink() {
                 @Override

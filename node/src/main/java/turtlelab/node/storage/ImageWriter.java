@@ -8,9 +8,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.HeapShares;
 
 /**
- * Takes in an image beside the running state. It becomes a file of its own, is checked and synced,
- * and only then takes the old file's name in one rename: after a crash the old or the new one is
- * found. Used by one thread at a time.
+ * A receiver of a snapshot while the old state keeps running. It writes a separate file, validates and syncs it, then renames it over the old one, so a crash leaves either the old or the new state. One thread at a time.
  */
 public final class ImageWriter implements AutoCloseable {
     private final @Nullable Place target;
@@ -29,7 +27,9 @@ public final class ImageWriter implements AutoCloseable {
         this.decoder = new ImageFormat.Decoder(new Filling());
     }
 
-    /** Prepares to replace a storage by an image that stands for the given mark. */
+    /**
+ * Prepares to replace a storage by a snapshot with the given metadata.
+ */
     public static ImageWriter replacing(Storage old, Mark expected) throws IOException {
         var writer = new ImageWriter(old.place(), expected);
         old.provenance()
@@ -39,10 +39,9 @@ public final class ImageWriter implements AutoCloseable {
     }
 
     /**
-     * Takes the next bytes of the image.
-     *
-     * @throws IOException when they are damaged or the disk fails; nothing has changed
-     */
+ * Writes the next bytes of the snapshot.
+ * @throws IOException if they are damaged or the disk fails; the old state is unchanged
+ */
     public void write(ByteBuffer bytes) throws IOException {
         try {
             decoder.write(bytes);
@@ -55,12 +54,11 @@ public final class ImageWriter implements AutoCloseable {
     }
 
     /**
-     * Checks that the image is whole and makes it durable, beside the old file.
-     *
-     * @throws IOException when the image is damaged or short
-     */
+ * Checks that the snapshot is complete and syncs its temporary file.
+ * @throws IOException if the snapshot is damaged or truncated
+ */
     public void seal() throws IOException {
-        ImageFormat.require(decoder.complete(), "it is not whole");
+        ImageFormat.require(decoder.complete(), "it is incomplete");
         try {
             incoming.commit(expected);
             incoming.sync();
@@ -71,11 +69,10 @@ public final class ImageWriter implements AutoCloseable {
     }
 
     /**
-     * Puts a whole image in the old file's place.
-     *
-     * @return the new storage; the old one is still open and is the caller's to retire
-     * @throws IOException when the image is damaged or short; the old file is untouched
-     */
+ * Replaces the old file with the complete snapshot.
+ * @return the new storage; the caller must retire the old one, which is still open
+ * @throws IOException if the snapshot is damaged or truncated; the old file is untouched
+ */
     public Storage install() throws IOException {
         if (!sealed) {
             seal();
@@ -90,7 +87,9 @@ public final class ImageWriter implements AutoCloseable {
         return Storage.open(target);
     }
 
-    /** Removes what was not installed. */
+    /**
+ * Deletes the temporary file unless it was installed.
+ */
     @Override
     public void close() {
         if (installed) {
@@ -102,7 +101,9 @@ public final class ImageWriter implements AutoCloseable {
         }
     }
 
-    /** What cannot be begun leaves nothing: on a full disk it is tried again and again. */
+    /**
+ * Cleans up if opening fails, since transfers to a full disk are retried repeatedly.
+ */
     private static Storage begin(Place beside) throws IOException {
         try {
             return Storage.openToFill(beside);
@@ -120,7 +121,9 @@ public final class ImageWriter implements AutoCloseable {
         }
     }
 
-    /** Writes what the decoder finds into the new tables. */
+    /**
+ * A sink that writes the decoded entries into the new tables.
+ */
     private final class Filling implements ImageSink {
         private @Nullable Table table;
 
@@ -128,7 +131,7 @@ public final class ImageWriter implements AutoCloseable {
         public void header(Mark mark) throws IOException {
             ImageFormat.require(
                     mark.index() == expected.index() && mark.term() == expected.term(),
-                    "it stands for index " + mark.index() + ", not " + expected.index());
+                    "it is at index " + mark.index() + ", not " + expected.index());
         }
 
         @Override

@@ -4,11 +4,12 @@ import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 
 /**
- * What the tables stand for: the log position applied last, and the membership as of it in its
- * owner's own encoding. Written in the same commit as the data, so that they can never disagree.
+ * The last applied log position of the tables, and the membership at that position in the caller's encoding. It is committed atomically with the data.
  */
 public record Mark(long index, long term, Bytes membership) {
-    /** Of a storage that nothing was ever committed to. */
+    /**
+ * The metadata of a storage without commits.
+ */
     public static final Mark ORIGIN = new Mark(0, 0, Bytes.EMPTY);
 
     private static final int FIXED = 2 * Long.BYTES;
@@ -19,7 +20,9 @@ public record Mark(long index, long term, Bytes membership) {
         return Bytes.wrap(buffer.array());
     }
 
-    /** Total for at least {@value #FIXED} bytes. */
+    /**
+ * Accepts any input of at least {@value #FIXED} bytes.
+ */
     static Mark decoded(Bytes encoded) {
         var buffer = encoded.asByteBuffer();
         var index = buffer.getLong();

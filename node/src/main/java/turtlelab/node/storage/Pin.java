@@ -3,7 +3,7 @@ package turtlelab.node.storage;
 import org.h2.mvstore.MVStore;
 
 /**
- * A reader's claim on what it may come across; see {@link Storage#pin}. Closed once, by its owner.
+ * A reader's hold on the pages it may read; see {@link Storage#pin}. Its owner closes it once.
  */
 public final class Pin implements AutoCloseable {
     private final Storage storage;

@@ -5,8 +5,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * Where a storage has its file. Images that come in meanwhile have names of their own beside it,
- * because a new one may begin before the last one was given up.
+ * The location of a storage's file. Each incoming snapshot gets its own file next to it, because a transfer may start before the previous one is abandoned.
  */
 record Place(StateFolder folder, String name, AtomicLong images) {
     private static final String INCOMING = ".incoming";
@@ -15,12 +14,16 @@ record Place(StateFolder folder, String name, AtomicLong images) {
         this(folder, name, new AtomicLong());
     }
 
-    /** For the next image that comes in. */
+    /**
+ * The location for the next incoming snapshot.
+ */
     Place incoming() {
         return new Place(folder, name + INCOMING + "-" + images.incrementAndGet());
     }
 
-    /** Removes what interrupted transfers left behind; none may be under way. */
+    /**
+ * Deletes the files of interrupted transfers; no transfer may be running.
+ */
     void discardLeftovers() throws IOException {
         for (var file : folder.list()) {
             if (file.startsWith(name + INCOMING)) {

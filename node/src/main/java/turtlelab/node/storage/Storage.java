@@ -17,18 +17,7 @@ import turtlelab.node.storage.files.RawBytes;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * Named ordered tables in one MVStore file, holding state only, never the log.
- *
- * <p>Auto-commit is off, by time and by memory: either would split a batch from its applied index.
- * {@link #commit} writes all tables and the {@link Mark} as one (it survives a killed process),
- * {@link #sync} makes the last commit survive a power cut. Space that the last synced commit still
- * needs is never written over ({@link SyncPins}), so after a power cut either that commit or a
- * newer one is found. A change too large to be held is written in parts ({@link #commitPart}),
- * which count only when the commit behind them is there: else opening takes them away.
- *
- * <p>Threads: tables are changed and committed by the apply thread; {@code sync} is called by one
- * other thread; readers take a {@link #pin}, which also keeps a {@link #retire retired} file open
- * for them.
+ * Named ordered tables in one MVStore file, holding state only, never the log. <p>Auto-commit is off, by time and by memory: either would split a batch from its applied index. {@link #commit} writes all tables and the {@link Mark} atomically and survives a kill; {@link #sync} makes the last commit survive a power loss. Space that the last synced commit needs is never overwritten ({@link SyncPins}), so recovery finds that commit or a newer one. A change too large for memory is flushed in parts ({@link #commitPart}), which are rolled back on open unless their commit followed. <p>Threads: the apply thread changes and commits tables; one other thread calls {@code sync}; readers take a {@link #pin}, which also keeps a {@link #retire retired} file open for them.
  */
 public final class Storage implements AutoCloseable {
     /** Name prefix of the tables that belong to the storage itself. */
@@ -45,7 +34,9 @@ public final class Storage implements AutoCloseable {
     private static final int REWRITE_STEP_BYTES = 1 << 20;
     private static final long UNDO_STEP_BYTES = 4 << 20;
 
-    /** MVStore wants to know how long shrinking may take; {@link ChunkFile} does not. */
+    /**
+ * MVStore requires a time limit for shrinking; {@link ChunkFile} ignores it.
+ */
     private static final int WITHOUT_A_CLOCK = 0;
 
     private static final int CLOSED = Integer.MIN_VALUE / 2;
@@ -69,11 +60,9 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Opens the file, or makes it (mode 0600). What interrupted transfers of images left beside it
-     * is removed.
-     *
-     * @throws StorageFailure when it is damaged, in use, or of another format
-     */
+ * Opens or creates the file (mode 0600), and deletes leftovers of interrupted snapshot transfers.
+ * @throws StorageFailure if it is damaged, in use, or of another format
+ */
     public static Storage open(Path file) throws IOException {
         var folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
         return open(new DiskFolder(folder), file.getFileName().toString());
@@ -90,7 +79,9 @@ public final class Storage implements AutoCloseable {
         return open(place, HeapShares.PAGES_MB);
     }
 
-    /** One that is only filled: while it is, the storage that it will replace has its own pages. */
+    /**
+ * Opens with a minimal page cache, since the storage being replaced still has its own.
+ */
     static Storage openToFill(Place place) throws IOException {
         return open(place, FEWEST_PAGES_MB);
     }
@@ -119,17 +110,23 @@ public final class Storage implements AutoCloseable {
         return new Storage(null, store, Mark.ORIGIN);
     }
 
-    /** The table of that name; made when it is not there. */
+    /**
+ * The table of that name, created if absent.
+ */
     public Table table(String name) {
         return new Table(open(store, name));
     }
 
-    /** What the last commit stands for. */
+    /**
+ * The metadata of the last commit.
+ */
     public Mark mark() {
         return syncPins.committed();
     }
 
-    /** The mark of the last commit that a power cut cannot take away. */
+    /**
+ * The metadata of the last commit that survives a power loss.
+ */
     public Mark durable() {
         return syncPins.durable();
     }
@@ -150,7 +147,9 @@ public final class Storage implements AutoCloseable {
         return store.getUnsavedMemory();
     }
 
-    /** Writes all changes and the mark in one step. Apply thread. */
+    /**
+ * Atomically writes all changes and the metadata. Apply thread.
+ */
     public void commit(Mark mark) {
         own.remove(UNFINISHED_KEY);
         note(mark);
@@ -159,13 +158,9 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Writes all changes in the middle of one that is too large to be held until it is whole. After
-     * a crash the tables are found as they were before it; to readers of the open file its parts
-     * are no different from what no commit has written yet. The next {@link #commit} makes it
-     * whole. Apply thread.
-     *
-     * @param before what the tables stand for without the change that is under way
-     */
+ * Flushes in the middle of a change that is too large for memory. After a crash the change is rolled back; to readers of the open file its parts look like any uncommitted data. The next {@link #commit} completes it. Apply thread.
+ * @param before the metadata before this change
+ */
     public void commitPart(Mark before, Unfinished change) {
         own.put(UNFINISHED_KEY, change.encoded());
         note(before);
@@ -177,7 +172,9 @@ public final class Storage implements AutoCloseable {
         own.put(MARK_KEY, mark.encoded());
     }
 
-    /** Takes away what a change had written that never became whole; bounded in memory too. */
+    /**
+ * Rolls back an incomplete change, in bounded memory.
+ */
     private void undoUnfinished() {
         var note = own.get(UNFINISHED_KEY);
         if (note == null) {
@@ -195,7 +192,9 @@ public final class Storage implements AutoCloseable {
         commitAsIs();
     }
 
-    /** Writes all changes, whatever they are. */
+    /**
+ * Commits all changes without updating the metadata.
+ */
     void commitAsIs() {
         if (store.getFileStore() instanceof ChunkFile file) {
             file.commit();
@@ -220,9 +219,8 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Moves some live pages out of sparsely used places, so that their space can be used again: at
-     * most about a mebibyte, written by the next commit. Apply thread, between batches.
-     */
+ * Moves up to about 1 MiB of live pages out of sparse chunks, so that their space can be reused. The next commit writes them. Apply thread, between batches.
+ */
     public void tidy() {
         if (store.getFileStore() != null) {
             store.compact(FILL_RATE_PERCENT, REWRITE_STEP_BYTES);
@@ -230,9 +228,8 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Moves about so many bytes of live data together, out of whatever place is not nearly full.
-     * Apply thread; the next commit writes it.
-     */
+ * Rewrites about this many bytes of live data from chunks that are not nearly full. Apply thread; the next commit writes them.
+ */
     public void rewrite(int bytes) {
         if (store.getFileStore() != null) {
             store.compact(NEARLY_FULL_PERCENT, bytes);
@@ -240,10 +237,9 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * Moves used space to the front of the file and cuts its end off. Apply thread.
-     *
-     * @param mark what the tables stand for now: that writes whatever no commit has written yet
-     */
+ * Moves used space to the front of the file and truncates it. Apply thread.
+ * @param mark the current metadata, since this also commits pending changes
+ */
     public void shrink(Mark mark) {
         commit(mark);
         if (store.getFileStore() != null) {
@@ -266,11 +262,9 @@ public final class Storage implements AutoCloseable {
     public record Size(long allocated, long inUse) {}
 
     /**
-     * Lets a thread other than the apply thread read: pages it may come across stay on disk until
-     * it closes the pin. Hold it for one request only.
-     *
-     * @throws StorageRetired when the storage is closed or replaced
-     */
+ * Lets a thread other than the apply thread read: the pages it may need stay on disk until it closes the pin. Hold it for one request only.
+ * @throws StorageRetired if the storage is closed or replaced
+ */
     public Pin pin() {
         if (!enter()) {
             throw new StorageRetired();
@@ -279,24 +273,23 @@ public final class Storage implements AutoCloseable {
     }
 
     /**
-     * The tables as they are now, to be streamed by another thread. Apply thread, between batches;
-     * what is committed now is what the image holds.
-     */
+ * Commits and returns a snapshot of the tables, for another thread to stream. Apply thread, between batches.
+ */
     public ImageReader image(Mark mark) {
         commit(mark);
         return new ImageReader(pin()::close, mark, ImageReader.contents(this, store));
     }
 
     /**
-     * Gives it up without waiting: it closes when the last reader leaves, unsaved changes are lost.
-     */
+ * Releases the storage without waiting. It closes after the last reader; uncommitted changes are lost.
+ */
     public void retire() {
         leave();
     }
 
     /**
-     * Closes the file, giving up what was not committed. Readers must be gone or get an exception.
-     */
+ * Closes the file and discards uncommitted changes. Remaining readers get an exception.
+ */
     @Override
     public void close() {
         if (users.getAndSet(CLOSED) >= 0) {

@@ -2,7 +2,9 @@ package turtlelab.node.storage;
 
 import java.io.IOException;
 
-/** A state file cannot be used. The message names the file, the reason and what to do. */
+/**
+ * Thrown when a state file cannot be used. The message names the file, the reason and the fix.
+ */
 public final class StorageFailure extends IOException {
     private static final long serialVersionUID = 1;
 

@@ -1,7 +1,7 @@
 package turtlelab.node.storage;
 
 /**
- * A reader came too late: the storage was closed or replaced. Whoever replaced it has a newer one.
+ * Thrown to a reader of a storage that was closed, or replaced by a newer one.
  */
 public final class StorageRetired extends IllegalStateException {
     private static final long serialVersionUID = 1;

@@ -4,12 +4,7 @@ import org.h2.mvstore.MVStore;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which commits must stay whole on disk: the newest, and the last one that is surely there.
- *
- * <p>MVStore uses the space of dead chunks again. If it did so for chunks that the last
- * <em>synced</em> commit needs, a power cut could leave neither that commit (written over) nor a
- * newer one (never forced). So each of these commits holds a version of the store until a newer one
- * takes its place.
+ * The pins that keep two commits intact on disk: the newest and the last synced one. <p>MVStore reuses the space of dead chunks. If it reused chunks of the last <em>synced</em> commit, a power loss could leave neither that commit (overwritten) nor a newer one (not synced). So each of these commits pins a store version until it is superseded.
  */
 final class SyncPins {
     private final MVStore store;
@@ -64,7 +59,9 @@ final class SyncPins {
         }
     }
 
-    /** Told apart by identity: two commits may well stand for the same mark. */
+    /**
+ * Compared by identity, since two commits may have the same metadata.
+ */
     private static final class Commit {
         private final Mark mark;
         private final MVStore.TxCounter counter;

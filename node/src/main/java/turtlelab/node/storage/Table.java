@@ -44,9 +44,8 @@ public final class Table {
     }
 
     /**
-     * Walks the table upwards from a key (included), over what it held when the walk began; later
-     * changes are not seen.
-     */
+ * Iterates upwards from a key (inclusive) over the current content; later changes are not seen.
+ */
     public Entries from(Bytes key) {
         return new Entries(map.cursor(key.raw()));
     }
@@ -55,7 +54,9 @@ public final class Table {
         return map;
     }
 
-    /** A walk: {@link #next} moves on, the others tell where it stands. */
+    /**
+ * A cursor: {@link #next} advances, the other methods read the current entry.
+ */
     public static final class Entries {
         private final Cursor<byte[], byte[]> cursor;
 

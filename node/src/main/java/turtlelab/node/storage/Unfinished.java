@@ -4,9 +4,7 @@ import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 
 /**
- * What a change that is still under way has written so far: all entries of a table from a key on,
- * and nothing else. Noted on disk beside its parts, so that whoever opens the file behind a crash
- * can take them away; see {@link Storage#commitPart}.
+ * An undo record for a partly flushed change, which consists of exactly the entries of one table from a key on. It is stored with the parts so that recovery can remove them; see {@link Storage#commitPart}.
  */
 public record Unfinished(String table, Bytes from) {
     Bytes encoded() {
@@ -16,7 +14,9 @@ public record Unfinished(String table, Bytes from) {
         return Bytes.wrap(buffer.array());
     }
 
-    /** Of what {@link #encoded} gave. */
+    /**
+ * The inverse of {@link #encoded}.
+ */
     static Unfinished decoded(Bytes encoded) {
         var buffer = encoded.asByteBuffer();
         var name = new byte[buffer.getInt()];

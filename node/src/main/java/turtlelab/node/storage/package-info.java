@@ -1,4 +1,6 @@
-/** Durable ordered tables on one MVStore file, and images of them. */
+/**
+ * Durable ordered tables in one MVStore file, and their snapshots.
+ */
 @NullMarked
 package turtlelab.node.storage;
 

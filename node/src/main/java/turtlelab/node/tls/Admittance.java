@@ -15,12 +15,11 @@ import turtlelab.join.tls.Trust;
 import turtlelab.join.tls.UnusableFile;
 
 /**
- * What a certificate needs beside the signature of its authority. Texts are empty for none.
- *
- * @param revocations a file that must not have it; read at each handshake
- * @param commonName that it must have
- * @param host that it must be valid for
- * @param ofItsAddress if it names hosts, its holder must call from one of them
+ * The requirements on a client certificate besides its CA's signature. An empty string disables a check.
+ * @param revocations a CRL file, read at each handshake
+ * @param commonName the required common name
+ * @param host a host that it must be valid for
+ * @param ofItsAddress if it names hosts, the client must connect from one of them
  */
 public record Admittance(String revocations, String commonName, String host, boolean ofItsAddress)
         implements Trust.Objection {
@@ -45,7 +44,7 @@ public record Admittance(String revocations, String commonName, String host, boo
                             it ->
                                     "transport: certificate serial %x revoked; make a new one"
                                             .formatted(it));
-        } catch (UnusableFile e) { // it may have had this one
+        } catch (UnusableFile e) { // fail closed: the CRL might list this certificate
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
@@ -54,7 +53,9 @@ public record Admittance(String revocations, String commonName, String host, boo
         return revocations.isEmpty() ? Set.of() : Pem.revoked(Path.of(revocations));
     }
 
-    /** May ask the resolver. */
+    /**
+ * May block on DNS.
+ */
     void checkCaller(Holder holder, InetAddress from) throws Trust.Refused {
         if (ofItsAddress && !holder.hosts().isEmpty() && !livesAt(holder, from)) {
             throw new Trust.Refused(

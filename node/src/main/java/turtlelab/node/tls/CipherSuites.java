@@ -6,10 +6,12 @@ import java.util.stream.Stream;
 import turtlelab.join.tls.Tls;
 
 /**
- * The suites of TLS 1.2 that may be used: all usual ones when none is named. TLS 1.3 has its own.
+ * The allowed TLS 1.2 cipher suites; the defaults if none is named. TLS 1.3 is not affected.
  */
 public record CipherSuites(List<String> names) {
-    /** Those that Go knows; Java leaves the broken ones among them out. */
+    /**
+ * The suites that Go knows; Java disables the insecure ones.
+ */
     private static final Pattern KNOWN =
             Pattern.compile(
                     "TLS_((RSA|ECDHE_RSA|ECDHE_ECDSA)_WITH_)?"
@@ -17,7 +19,9 @@ public record CipherSuites(List<String> names) {
                             + "|AES_128_(CBC|GCM)_SHA256|AES_256_GCM_SHA384"
                             + "|CHACHA20_POLY1305_SHA256)");
 
-    /** Reads names between commas; throws {@link IllegalArgumentException} with etcd's text. */
+    /**
+ * Parses comma-separated names; throws {@link IllegalArgumentException} with etcd's text.
+ */
     public static CipherSuites parse(String text) {
         var names =
                 Stream.of(text.split(",", -1))

@@ -13,7 +13,9 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** How Netty goes on with a connection where others have left off, and leaves it to the next. */
+/**
+ * An adapter that hands a partly read connection to a Netty pipeline, and takes it back.
+ */
 record Continuation(SocketChannel socket, Optional<Tunnel> tunnel) {
 
     void enter(ChannelPipeline pipeline, ByteBuffer prefix, Consumer<Channel> greeting) {
@@ -21,7 +23,9 @@ record Continuation(SocketChannel socket, Optional<Tunnel> tunnel) {
         pipeline.addLast(new Replay(prefix, greeting));
     }
 
-    /** The caller's address, with the user that his certificate names. */
+    /**
+ * The client's address, with the user from its certificate.
+ */
     SocketAddress named(SocketAddress address) {
         var user = tunnel.flatMap(Tunnel::user);
         return user.isPresent() && address instanceof InetSocketAddress known
@@ -37,7 +41,9 @@ record Continuation(SocketChannel socket, Optional<Tunnel> tunnel) {
         return new Line(socket, unread, tunnel);
     }
 
-    /** Netty's TLS, behind a handshake that is over. */
+    /**
+ * An SSL handler for an engine whose handshake is already complete.
+ */
     private static final class Continued extends SslHandler {
         private final Tunnel tunnel;
 

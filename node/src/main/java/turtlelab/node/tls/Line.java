@@ -7,29 +7,36 @@ import java.nio.channels.SocketChannel;
 import java.util.Optional;
 
 /**
- * A connection on its way from one owner to the next.
- *
+ * An accepted connection that is being handed to its next handler.
  * @param socket connected, in non-blocking mode
- * @param prefix what was already read, and decrypted; to be handled first
- * @param tunnel through which all else has to go
+ * @param prefix bytes already read and decrypted, to be handled first
+ * @param tunnel the TLS layer for all further I/O
  */
 public record Line(SocketChannel socket, ByteBuffer prefix, Optional<Tunnel> tunnel) {
-    /** A plain one. */
+    /**
+ * A connection without TLS.
+ */
     public Line(SocketChannel socket, ByteBuffer prefix) {
         this(socket, prefix, Optional.empty());
     }
 
-    /** Whether it came by TCP, also once it is closed. */
+    /**
+ * Whether it is TCP; also valid after close.
+ */
     boolean isTcp() {
         return socket.supportedOptions().contains(StandardSocketOptions.TCP_NODELAY);
     }
 
-    /** From where it comes; who has a Unix socket is on this machine. */
+    /**
+ * The client's address; loopback for a Unix socket.
+ */
     public InetAddress caller() {
         return isTcp() ? socket.socket().getInetAddress() : InetAddress.getLoopbackAddress();
     }
 
-    /** Where it has come to, for the log: {@code port 2379}, or {@code socket}. */
+    /**
+ * The listener's name for the log: {@code port 2379}, or {@code socket}.
+ */
     public String entrance() {
         return isTcp() ? "port " + socket.socket().getLocalPort() : "socket";
     }

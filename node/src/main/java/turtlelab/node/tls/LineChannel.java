@@ -7,14 +7,13 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A {@link Line} for Netty: handlers that are added last see plain text, from its first byte on.
+ * A Netty channel for an {@link Line}. Handlers added last see plaintext from the first byte on.
  */
 public sealed interface LineChannel extends Channel permits TcpChannel, UnixChannel {
 
     /**
-     * Where a caller is, and the user that his certificate names; all that gRPC passes on of a
-     * channel.
-     */
+ * A client address that carries the certificate's user, since gRPC exposes only a channel's address.
+ */
     final class Certified extends InetSocketAddress {
         private static final long serialVersionUID = 1;
         private final String user;
@@ -29,16 +28,17 @@ public sealed interface LineChannel extends Channel permits TcpChannel, UnixChan
         }
     }
 
-    /** Of no server. */
+    /**
+ * Creates a channel without a parent.
+ */
     static LineChannel of(Line line) {
         return of(null, line, _ -> {});
     }
 
     /**
-     * Of this server.
-     *
-     * @param greeting is shown the channel once its handlers are there, before they are read to
-     */
+ * Creates a child channel of a server.
+ * @param greeting receives the channel after its handlers are added and before the first read
+ */
     static LineChannel of(@Nullable Channel server, Line line, Consumer<Channel> greeting) {
         var continuation = new Continuation(line.socket(), line.tunnel());
         LineChannel channel =
@@ -49,6 +49,8 @@ public sealed interface LineChannel extends Channel permits TcpChannel, UnixChan
         return channel;
     }
 
-    /** The connection for its next owner, once it has left its event loop. */
+    /**
+ * Returns the connection for its next handler, once it is deregistered from its event loop.
+ */
     Line leave(ByteBuffer unread);
 }

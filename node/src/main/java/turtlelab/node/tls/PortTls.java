@@ -25,9 +25,7 @@ import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
 
 /**
- * TLS of one port, for those who call and for calls to peers. Certificate and key are read anew
- * when their files have changed; while they are no pair, the last good one serves. Any thread that
- * may wait for a disk.
+ * The TLS context of one port, for inbound connections and outbound ones to peers. Certificate and key are reloaded when their files change; while they do not match, the last valid pair stays in use. Thread-safe; may block on disk I/O.
  */
 public final class PortTls {
     private static final Logger LOG = LoggerFactory.getLogger(PortTls.class);
@@ -49,8 +47,8 @@ public final class PortTls {
     }
 
     /**
-     * Reads all files, after making those of its own for these URLs; throws {@link UnusableFile}.
-     */
+ * Reads all files, first generating auto-TLS ones for these URLs; throws {@link UnusableFile}.
+ */
     public static PortTls open(TlsRules rules, UrlSet urls) {
         var _ = rules.admittance().revoked();
         var files = rules.files();
@@ -78,7 +76,9 @@ public final class PortTls {
         return rules.demandsCertificates();
     }
 
-    /** As the files are now. */
+    /**
+ * The current context, reloaded if the files have changed.
+ */
     public synchronized Tls now() {
         var seen = stamps();
         if (!seen.equals(stamps)) {
@@ -86,10 +86,10 @@ public final class PortTls {
             try {
                 current = read();
                 LOG.info(
-                        "new connections get the certificate that is in {} now",
+                        "reloaded the certificate in {} for new connections",
                         rules.files().certificate());
             } catch (UnusableFile e) {
-                LOG.warn("{}; the certificate before stays in use", e.getMessage());
+                LOG.warn("{}; the previous certificate stays in use", e.getMessage());
             }
         }
         return current;
@@ -109,16 +109,20 @@ public final class PortTls {
                 : List.of();
     }
 
-    /** The time of any change, which neither {@code cp -p} nor {@code chmod} leaves as it was. */
+    /**
+ * Uses ctime, which even {@code cp -p} and {@code chmod} change.
+ */
     private static String stamp(String file) {
         try {
             return Files.readAttributes(Path.of(file), "unix:ino,size,ctime").toString();
-        } catch (IOException _) { // reading it tells why
+        } catch (IOException _) { // the read that follows reports the cause
             return "";
         }
     }
 
-    /** For a call to a peer, who must have a certificate for the host of this URL. */
+    /**
+ * An engine for connecting to a peer, whose certificate must match the URL's host.
+ */
     public SSLEngine calling(HttpUrl url) {
         var engine = now().context().createSSLEngine(url.bareHost(), url.port());
         engine.setUseClientMode(true);
@@ -130,7 +134,9 @@ public final class PortTls {
         return engine;
     }
 
-    /** Who offers both gets HTTP/1, as curl and browsers need; clients of gRPC offer h2 alone. */
+    /**
+ * ALPN prefers HTTP/1, which curl and browsers need; gRPC clients offer only h2.
+ */
     SSLEngine called() {
         var engine = now().context().createSSLEngine();
         engine.setUseClientMode(false);
@@ -143,7 +149,9 @@ public final class PortTls {
         return engine;
     }
 
-    /** Judges a caller behind his handshake; returns his common name where that is a user. */
+    /**
+ * Validates a client after the handshake; returns its common name if that is used as the user.
+ */
     Optional<String> admit(SSLEngine engine, InetAddress from) throws SSLException {
         if (!rules.demandsCertificates()) {
             return Optional.empty();

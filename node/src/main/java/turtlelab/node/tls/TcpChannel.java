@@ -6,7 +6,9 @@ import java.net.SocketAddress;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A line that came by TCP. */
+/**
+ * A Netty channel for an accepted TCP connection.
+ */
 final class TcpChannel extends NioSocketChannel implements LineChannel {
     private final Continuation continuation;
 

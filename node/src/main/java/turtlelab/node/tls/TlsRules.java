@@ -4,10 +4,9 @@ import java.util.List;
 import turtlelab.join.tls.TlsFiles;
 
 /**
- * What the flags say about TLS on one port.
- *
- * @param namesUsers a certificate is demanded, and its common name is a user
- * @param selfMade the node makes its own certificate, and believes those of its peers
+ * The TLS flags of one port.
+ * @param namesUsers a client certificate is required, and its common name is the user
+ * @param selfMade the node generates a self-signed certificate and trusts those of its peers
  */
 public record TlsRules(
         TlsFiles files,
@@ -25,7 +24,9 @@ public record TlsRules(
                     new CipherSuites(List.of()),
                     TlsVersions.ALL);
 
-    /** Also a rule about names does, which would else keep nobody out. */
+    /**
+ * A name restriction also requires one, since it would otherwise have no effect.
+ */
     boolean demandsCertificates() {
         return namesUsers
                 || !files.authorities().isEmpty()

@@ -12,12 +12,12 @@ import javax.net.ssl.SSLEngineResult;
 import javax.net.ssl.SSLException;
 
 /**
- * The called end of a connection under TLS. It is ours and no library's, since which server gets a
- * connection is known only from what is decrypted. Waits as its socket does, and holds no buffer
- * while idle.
+ * The server side of a TLS connection. No library is used, because the server that gets a connection is chosen from its first decrypted bytes. It blocks if its socket does, and holds no buffer while idle.
  */
 public final class Tunnel {
-    /** Of a record: kind, version, length. */
+    /**
+ * A TLS record's header: type, version, length.
+ */
     private static final int HEAD = 5;
 
     private static final int LEAST_READ = 2048;
@@ -36,10 +36,9 @@ public final class Tunnel {
     }
 
     /**
-     * Shakes hands, on a socket in blocking mode.
-     *
-     * @throws SSLException when one side does not take the other; the caller was told
-     */
+ * Performs the handshake, on a socket in blocking mode.
+ * @throws SSLException if either side rejects the other; the client has been notified
+ */
     public static Tunnel accept(Line line, PortTls tls) throws IOException {
         var tunnel = new Tunnel(line.socket(), tls.called());
         tunnel.giveBack(line.prefix());
@@ -62,12 +61,16 @@ public final class Tunnel {
         }
     }
 
-    /** The common name of the caller, where that is a user; it may be empty. */
+    /**
+ * The client's common name, if that is used as the user; it may be empty.
+ */
     public Optional<String> user() {
         return user;
     }
 
-    /** As a socket's read. */
+    /**
+ * Reads plaintext, with the semantics of a socket read.
+ */
     public synchronized int read(ByteBuffer into) throws IOException {
         while (!opened.hasRemaining()) {
             int count = openRecord();
@@ -81,7 +84,9 @@ public final class Tunnel {
         return count;
     }
 
-    /** Whether a read has something to do though the socket is silent. */
+    /**
+ * Whether buffered data can be read without the socket being readable.
+ */
     public synchronized boolean holdsMore() {
         return opened.hasRemaining() || sealed.remaining() >= recordLength();
     }
@@ -97,17 +102,21 @@ public final class Tunnel {
         return false;
     }
 
-    /** Tells the other side that nothing more comes, or why, if it still listens. */
+    /**
+ * Sends close_notify or a pending alert, on a best-effort basis.
+ */
     public synchronized void sayGoodbye() {
         engine.closeOutbound();
         try {
             answer();
-        } catch (IOException _) { // it will notice
+        } catch (IOException _) { // the client will see the socket close
             return;
         }
     }
 
-    /** The connection for a server, which begins with what was read here. */
+    /**
+ * The connection to hand to a server, starting with the bytes already read.
+ */
     public synchronized Line line(ByteBuffer seen) {
         var all = joined(seen, opened);
         opened = NOTHING;
@@ -118,7 +127,9 @@ public final class Tunnel {
         return engine;
     }
 
-    /** What has come and is not decrypted, for whoever drives the engine from now on. */
+    /**
+ * Hands the buffered ciphertext to the engine's next owner.
+ */
     synchronized ByteBuffer takeSealed() {
         var taken = sealed;
         sealed = NOTHING;
@@ -135,7 +146,9 @@ public final class Tunnel {
                 : HEAD + sealed.getChar(sealed.position() + HEAD - Character.BYTES);
     }
 
-    /** Positive when one was opened; else as a socket's read. */
+    /**
+ * Positive if a record was decrypted; otherwise the socket read's result.
+ */
     private int openRecord() throws IOException {
         if (engine.isInboundDone()) {
             return -1;
@@ -153,7 +166,7 @@ public final class Tunnel {
         var plain = ByteBuffer.allocate(recordLength());
         int count = engine.unwrap(sealed, plain).bytesConsumed();
         if (count == 0) {
-            throw new SSLException("a record that cannot be read");
+            throw new SSLException("unreadable TLS record");
         }
         sealed = rest(sealed);
         opened = rest(plain.flip());
@@ -161,7 +174,9 @@ public final class Tunnel {
         return count;
     }
 
-    /** Does what the protocol itself wants done. */
+    /**
+ * Runs the engine's delegated tasks and sends its protocol messages.
+ */
     private void answer() throws IOException {
         while (true) {
             switch (engine.getHandshakeStatus()) {

@@ -18,8 +18,7 @@ import java.nio.channels.AlreadyConnectedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A line that came by a Unix socket. Netty's own class for these is final, and so could not tell
- * gRPC whom a certificate names.
+ * A Netty channel for an accepted Unix socket connection. Netty's own class is final, so it could not pass the certificate's user to gRPC.
  */
 final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
     private static final SocketAddress HERE =
@@ -28,7 +27,7 @@ final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
     private final Continuation continuation;
     private final ChannelConfig config =
             new DefaultChannelConfig(this) {
-                // gRPC asks each connection for TCP's keepalive, and would be warned.
+                // gRPC sets TCP keepalive on every connection, which would log a warning.
                 @Override
                 public <T> boolean setOption(ChannelOption<T> option, T value) {
                     return option.equals(ChannelOption.SO_KEEPALIVE)
@@ -84,7 +83,9 @@ final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
         return region.transferTo(continuation.socket(), region.transferred());
     }
 
-    /** None of our servers goes on with half a connection. */
+    /**
+ * No server here supports half-closed connections.
+ */
     @Override
     protected ChannelFuture shutdownInput() {
         return close();

@@ -1,4 +1,6 @@
-/** TLS on the ports of a node, and connections with it or without. */
+/**
+ * TLS on a node's ports, and accepted connections with or without it.
+ */
 @NullMarked
 package turtlelab.node.tls;
 

@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.kv.KvView.Event;
 
 /**
- * Events that are told together, never less than a whole revision of them. Shared by all watches
- * that are told the same, and so is its wire form, which is made once. Used by the watch thread.
+ * A batch of events that covers whole revisions. Watches that receive the same events share it and its encoding, which is computed once. Watch thread.
  */
 public final class Batch {
     private final List<Event> events;
@@ -19,17 +18,23 @@ public final class Batch {
         this.revision = revision;
     }
 
-    /** In the order in which they happened; not to be changed. */
+    /**
+ * In revision order; read-only.
+ */
     public List<Event> events() {
         return events;
     }
 
-    /** With these events a watch has been told everything up to this revision. */
+    /**
+ * After this batch a watch has received everything up to this revision.
+ */
     public long revision() {
         return revision;
     }
 
-    /** The wire form, made by whoever needs it first. */
+    /**
+ * The wire encoding, computed on first use.
+ */
     public byte[] wire(Function<Batch, byte[]> writer) {
         var made = wire;
         if (made == null) {

@@ -7,9 +7,7 @@ import java.util.List;
 import turtlelab.node.state.kv.KvView;
 
 /**
- * Leads watches that lag behind through the history, in bounded steps and in turns: each step
- * begins where the next watch in the row stands, and takes along whoever else begins in the same
- * stretch. Only streams whose clients take more are in the row. Watch thread.
+ * A round-robin queue of lagging watches, which catch up from the history in bounded steps. Each step starts at the next watch's revision and also serves others that start within the same batch. Only streams whose clients are ready are queued. Watch thread.
  */
 final class CatchUp {
     private static final int WATCHES_PER_STEP = 512;
@@ -19,12 +17,18 @@ final class CatchUp {
     private final ArrayDeque<WatchStream> row = new ArrayDeque<>();
     private int lagging;
 
-    /** What became of a watch. */
+    /**
+ * A listener for watches that stop lagging.
+ */
     interface Outcome {
-        /** It was told everything there is. */
+        /**
+ * The watch has caught up.
+ */
         void upToDate(Watch watch);
 
-        /** What it had to be told next is gone. */
+        /**
+ * The watch's next revision is compacted.
+ */
         void compacted(Watch watch);
     }
 
@@ -33,7 +37,9 @@ final class CatchUp {
         this.delivery = delivery;
     }
 
-    /** From now on the watch reads from its next revision on. */
+    /**
+ * Adds a watch, which catches up from its next revision.
+ */
     void add(Watch watch) {
         watch.lagging = true;
         watch.stream.lagging.add(watch);
@@ -42,14 +48,18 @@ final class CatchUp {
         consider(watch.stream);
     }
 
-    /** The watch lags no more; it leaves its stream's row when its turn comes. */
+    /**
+ * Marks a watch as not lagging; it is dropped from its stream's queue lazily.
+ */
     void remove(Watch watch) {
         watch.lagging = false;
         watch.stream.laggards--;
         lagging--;
     }
 
-    /** The stream may have become able to take more. */
+    /**
+ * Queues the stream if it has lagging watches and is writable.
+ */
     void consider(WatchStream stream) {
         if (!stream.inRow && !stream.lagging.isEmpty() && stream.isFree()) {
             stream.inRow = true;
@@ -66,10 +76,9 @@ final class CatchUp {
     }
 
     /**
-     * One bounded step.
-     *
-     * @param told the revision up to which watches that are up to date have been told
-     */
+ * One bounded step.
+ * @param told the revision that synced watches have reached
+ */
     void step(long told, Outcome outcome) {
         var streams = new ArrayList<WatchStream>();
         var watches = take(streams);
@@ -80,7 +89,9 @@ final class CatchUp {
         streams.forEach(this::consider);
     }
 
-    /** The next watches in the row that can start together; the first one always does. */
+    /**
+ * The next queued watches that can share a step; always includes the first.
+ */
     private List<Watch> take(List<WatchStream> streams) {
         var taken = new ArrayList<Watch>();
         for (int looks = 0; looks < WATCHES_PER_STEP && !row.isEmpty(); ) {
@@ -103,7 +114,9 @@ final class CatchUp {
         return taken;
     }
 
-    /** Tells the watches one stretch of history, and notes how far each has come. */
+    /**
+ * Sends one batch of history to the watches, and advances them.
+ */
     private void read(List<Watch> watches, long told) {
         var index = new WatchIndex();
         watches.forEach(index::add);

@@ -4,9 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 
 /**
- * The IDs of a stream's watches that a compaction has ended. They stay taken until the client
- * cancels them, as in etcd: else its late cancel would end a new watch. Some clients never do, so
- * only the newest are kept. Watch thread only.
+ * The IDs of a stream's watches that a compaction has canceled. As in etcd, they stay reserved until the client cancels them; otherwise a late cancel would hit a new watch. Some clients never cancel, so only the newest are kept. Watch thread only.
  */
 final class CompactedIds {
     static final int MOST = 1024;

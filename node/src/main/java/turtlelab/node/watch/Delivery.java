@@ -8,8 +8,7 @@ import turtlelab.node.state.kv.KvView;
 import turtlelab.node.state.kv.KvView.Event;
 
 /**
- * Finds out whom of an index a stretch of history concerns, and what each is to be told. What many
- * watches are told alike is gathered, and written out, once for all of them.
+ * A matcher of history events to the watches of an index. Events that many watches share are collected and encoded once.
  */
 final class Delivery {
     private final KvView kv;
@@ -20,10 +19,9 @@ final class Delivery {
     }
 
     /**
-     * Goes through a stretch of whole revisions.
-     *
-     * @param teller is given each watch with something to be told; may take it out of the index
-     */
+ * Matches a batch of whole revisions.
+ * @param teller receives each watch that has events; may remove it from the index
+ */
     void deliver(KvView.History history, WatchIndex index, BiConsumer<Watch, Batch> teller) {
         for (var event : history.events()) {
             index.find(event.kv().key(), group -> note(group, event));
@@ -49,7 +47,9 @@ final class Delivery {
         group.news.add(event);
     }
 
-    /** What happened in the range of a group, in the variants that its watches want. */
+    /**
+ * A group's events, in the variants that its watches request.
+ */
     private final class News {
         private static final int VARIANTS = 8;
 

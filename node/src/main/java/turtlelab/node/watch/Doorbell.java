@@ -5,8 +5,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wakes the watch thread when revisions were published or a stream wants something. Ringing costs
- * next to nothing while the thread is awake, for it rings on the path of every write.
+ * A signal that wakes the watch thread for new revisions or stream activity. It is on the path of every write, so it is nearly free while the thread is awake.
  */
 final class Doorbell {
     private final AtomicBoolean rung = new AtomicBoolean();
@@ -22,7 +21,9 @@ final class Doorbell {
         }
     }
 
-    /** Sleeps until it rings or the time is over; what rang before counts. One thread only. */
+    /**
+ * Waits for a signal or the timeout; an earlier signal counts. One thread only.
+ */
     void await(long nanos) {
         sleeper = Thread.currentThread();
         if (!rung.get()) {

@@ -3,13 +3,14 @@ package turtlelab.node.watch;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Events of all streams. Any thread.
- *
- * @param waiting told, but not yet taken by their clients
- * @param sent given to clients since the start, each as often as it was
+ * Event counters of all streams. Thread-safe.
+ * @param waiting queued for their clients
+ * @param sent sent since startup, counted once per watch
  */
 record EventCounts(LongAdder waiting, LongAdder sent) {
-    /** None yet. */
+    /**
+ * Creates counters at zero.
+ */
     EventCounts() {
         this(new LongAdder(), new LongAdder());
     }

@@ -7,11 +7,15 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.KvView.Event;
 
-/** All watches of one range in an index, and what has just happened in it. */
+/**
+ * A list of an index's watches on one range, with the range's pending events.
+ */
 final class Group {
     final KeyRange range;
 
-    /** What happened in the range; gathered by a {@link Delivery} and empty between two. */
+    /**
+ * Collected by an {@link Delivery}; empty between two deliveries.
+ */
     final List<Event> news = new ArrayList<>(1);
 
     private @Nullable Watch first;

@@ -6,10 +6,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
 /**
- * Groups by range, to be found by a key within: a treap ordered by the ranges' starts, then ends,
- * in which each node knows the greatest end below it. A find costs the logarithm of the number of
- * ranges, and more only for what it finds. The shape comes from the ranges' hashes, so it needs no
- * chance.
+ * An interval tree of watcher groups: a treap ordered by range start, then end, in which each node stores its subtree's greatest end. A lookup is logarithmic in the number of ranges, plus the cost of its matches. Priorities come from the ranges' hashes, so it needs no randomness.
  */
 final class IntervalTree {
     private @Nullable Node root;
@@ -64,7 +61,9 @@ final class IntervalTree {
         root = without(root, range);
     }
 
-    /** Tells each group whose range holds the key, in the order of the ranges. */
+    /**
+ * Visits each group whose range contains the key, in range order.
+ */
     void find(Bytes key, Consumer<Group> visitor) {
         find(root, key, visitor);
     }

@@ -6,8 +6,7 @@ import java.util.function.Consumer;
 import turtlelab.node.base.Time;
 
 /**
- * When which stream's silent watches are told how far they have come. As in etcd the interval is up
- * to a tenth longer, so that not all streams are told at once. Watch thread.
+ * A schedule of each stream's progress notifications. As in etcd, the interval has up to 10% jitter, so that streams are not all notified at once. Watch thread.
  */
 final class ProgressClock {
     private static final int SPREAD = 997;
@@ -24,7 +23,9 @@ final class ProgressClock {
         this.intervalNanos = interval.toNanos();
     }
 
-    /** A stream has a watch that wants to be told. */
+    /**
+ * Schedules a stream that has a watch with progress notifications.
+ */
     void add(WatchStream stream) {
         if (!stream.inClock) {
             stream.inClock = true;
@@ -35,13 +36,17 @@ final class ProgressClock {
         }
     }
 
-    /** How long nobody is due, at most so long. */
+    /**
+ * The time until the next stream is due, capped at the given maximum.
+ */
     long nanosLeft(long most) {
         var next = streams.peek();
         return next == null ? most : Math.clamp(next.progressDue - time.nanos(), 0, most);
     }
 
-    /** Names the streams whose time has come; those that still want to be told come again. */
+    /**
+ * Visits the streams that are due, and reschedules those that still want notifications.
+ */
     void strike(Consumer<WatchStream> due) {
         for (var next = streams.peek();
                 next != null && time.isPast(next.progressDue);

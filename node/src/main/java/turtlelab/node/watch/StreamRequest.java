@@ -3,37 +3,47 @@ package turtlelab.node.watch;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.KeyRange;
 
-/** What a client may ask for on a stream of watches. */
+/**
+ * A client's request on a watch stream.
+ */
 public sealed interface StreamRequest {
     /**
-     * Watch a range.
-     *
-     * @param start the first revision to be told; 0 for whatever comes next
-     * @param id the watch's name on this stream; 0 to be given one
-     */
+ * Watch a range.
+ * @param start the first revision to send; 0 for the next one
+ * @param id the watch's id on this stream; 0 to have one assigned
+ */
     record Create(KeyRange range, long start, long id, Options options) implements StreamRequest {}
 
-    /** A watch that he may not have; answered in its turn, by which clients know what is meant. */
+    /**
+ * An unauthorized create request. It is answered in order, since clients match responses by order.
+ */
     record Forbidden(Rejection why) implements StreamRequest {}
 
-    /** End a watch. */
+    /**
+ * Cancel a watch.
+ */
     record Cancel(long id) implements StreamRequest {}
 
-    /** Asks for nothing; a client of a later version may mean something by it. */
+    /**
+ * An empty request, or one of a type that only later versions know.
+ */
     record Nothing() implements StreamRequest {}
 
-    /** Say how far the watches of the stream have come, as soon as all of them are up to date. */
+    /**
+ * Report the stream's revision as soon as all its watches are synced.
+ */
     record Progress() implements StreamRequest {}
 
     /**
-     * How a watch is told its events.
-     *
-     * @param fragment large answers may be split within a revision
-     * @param progress also told now and then that nothing happened
-     */
+ * A watch's options.
+ * @param fragment large responses may be split within a revision
+ * @param progress send periodic progress notifications while idle
+ */
     record Options(
             boolean puts, boolean deletions, boolean previous, boolean fragment, boolean progress) {
-        /** Everything, without the values before. */
+        /**
+ * All events, without previous values.
+ */
         public static final Options ALL = new Options(true, true, false, false, false);
     }
 }

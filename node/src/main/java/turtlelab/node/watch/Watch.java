@@ -4,12 +4,12 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.kv.KeyRange;
 
 /**
- * One watch: a cursor over the history of a range. Either it is up to date, and the index finds it
- * when its keys change; or it lags, and reads its way through the history. Watch thread only. Small
- * on purpose: there may be a hundred thousand, nearly all of them idle.
+ * A cursor over the history of a key range. It is either synced, and found through the index when its keys change, or lagging, and reads from the history. Watch thread only. Kept small because there may be a hundred thousand, nearly all idle.
  */
 final class Watch {
-    /** With its places in its stream and in an index. */
+    /**
+ * Including its entries in its stream and in an index.
+ */
     private static final long FIXED_BYTES = 400;
 
     final WatchStream stream;
@@ -18,14 +18,15 @@ final class Watch {
     final StreamRequest.Options options;
 
     /**
-     * While it lags, the first revision it was not told. While it is up to date, nothing before
-     * this revision is for it: it may have been asked to start in the future.
-     */
+ * While lagging, the first revision not yet sent. While synced, the first revision it wants, which may be in the future.
+ */
     long next;
 
     boolean lagging;
 
-    /** Whether it was told nothing since the last notice of progress. */
+    /**
+ * Whether it has received nothing since the last progress notification.
+ */
     boolean quiet = true;
 
     /** Its group in the index of watches, or null while it is not indexed. */

@@ -3,46 +3,70 @@ package turtlelab.node.watch;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.KvView.Event;
 
-/** What a stream of watches tells its client. {@code revision} is the store's at that time. */
+/**
+ * A response on a watch stream. {@code revision} is the store's at that time.
+ */
 public sealed interface WatchAnswer {
-    /** The watch exists; it starts behind the revision, or where it was asked to. */
+    /**
+ * The watch was created; it starts after the revision, or at its requested start.
+ */
     record Created(long id, long revision) implements WatchAnswer {}
 
-    /** No watch was made; the stream goes on. */
+    /**
+ * The watch was not created; the stream stays open.
+ */
     record Refused(Reason reason, long revision) implements WatchAnswer {}
 
-    /** The same, for want of rights. */
+    /**
+ * The same, for lack of permission.
+ */
     record Forbidden(Rejection why, long revision) implements WatchAnswer {}
 
-    /** All of the watch's events up to the batch's revision that it was not told before. */
+    /**
+ * The watch's unsent events up to the batch's revision.
+ */
     record Events(long id, Batch batch, boolean fragment) implements WatchAnswer {}
 
-    /** Everything up to the revision has been told; {@link #ALL} for every watch of the stream. */
+    /**
+ * All events up to the revision have been sent; {@link #ALL} for every watch of the stream.
+ */
     record Progress(long id, long revision) implements WatchAnswer {}
 
-    /** The watch was ended as asked. */
+    /**
+ * The watch was canceled on request.
+ */
     record Canceled(long id, long revision) implements WatchAnswer {}
 
-    /** The watch ended, because what it had to tell next is gone. */
+    /**
+ * The watch was canceled because its next revision is compacted.
+ */
     record Compacted(long id, long compactedRevision) implements WatchAnswer {}
 
     /** In place of an id: every watch of the stream. */
     long ALL = -1;
 
-    /** Why a watch was not made. */
+    /**
+ * Why a watch was not created.
+ */
     enum Reason {
         DUPLICATE_ID,
         EMPTY_RANGE,
-        /** Those of all clients together hold what memory there is for them. */
+        /**
+ * The memory budget for all clients' watches is exhausted.
+ */
         TOO_MANY
     }
 
-    /** How many events this answer holds. */
+    /**
+ * The number of events in this response.
+ */
     default int events() {
         return this instanceof Events(_, var batch, _) ? batch.events().size() : 0;
     }
 
-    /** About how much memory this answer keeps from being freed, in bytes. */
+    /**
+ * The estimated bytes that this response retains.
+ */
     default long weight() {
         if (!(this instanceof Events(_, var batch, _))) {
             return 0;

@@ -1,12 +1,18 @@
 package turtlelab.node.watch;
 
-/** Who is told what happens on a stream of watches. Never blocks; called by the watch thread. */
+/**
+ * The receiver of a watch stream's responses. Never blocks; called by the watch thread.
+ */
 public interface WatchClient {
-    /** Whether little waits to be taken; after a no, {@link WatchStream#ready} is told later. */
+    /**
+ * Whether it can take more. After returning false it must call {@link WatchStream#ready} later.
+ */
     boolean isReady();
 
     void send(WatchAnswer answer);
 
-    /** So many more requests may be put to the stream. */
+    /**
+ * Flow control: allows this many more requests on the stream.
+ */
     void ask(int requests);
 }

@@ -8,8 +8,7 @@ import java.util.function.Consumer;
 import turtlelab.node.state.kv.KvView;
 
 /**
- * All watches of this member and how far they have been told: makes and ends watches, and leads
- * them through the history. Knows no threads; {@link Watches} is the one that drives it.
+ * A dispatcher that creates and cancels this member's watches and sends them their events. It has no thread of its own; {@link Watches} drives it.
  */
 final class WatchDesk implements CatchUp.Outcome {
     private final KvView kv;
@@ -23,18 +22,21 @@ final class WatchDesk implements CatchUp.Outcome {
     private final long mostBytes;
     private int watches;
 
-    /** What they take of the memory for watches. */
+    /**
+ * The bytes in use of the memory budget for watches.
+ */
     private long bytes;
 
-    /** Watches that are up to date have been told everything up to this revision. */
+    /**
+ * Synced watches have received everything up to this revision.
+ */
     private long told;
 
     /**
-     * Without any streams yet.
-     *
-     * @param events counts those of all streams
-     * @param mostBytes what watches may take of the memory
-     */
+ * Creates a dispatcher without streams.
+ * @param events the counters for all streams
+ * @param mostBytes the memory budget for watches
+ */
     WatchDesk(KvView kv, ProgressClock clock, EventCounts events, long mostBytes) {
         this.mostBytes = mostBytes;
         this.kv = kv;
@@ -45,7 +47,9 @@ final class WatchDesk implements CatchUp.Outcome {
         this.told = kv.revision();
     }
 
-    /** Looks after a stream that has something to say. */
+    /**
+ * Handles a stream's pending requests and state changes.
+ */
     void attend(WatchStream stream) {
         if (stream.isClosed()) {
             close(stream);
@@ -67,7 +71,9 @@ final class WatchDesk implements CatchUp.Outcome {
         catchUp.consider(stream);
     }
 
-    /** Tells what was published since the last time, a bounded stretch of it. */
+    /**
+ * Sends a bounded batch of newly published events.
+ */
     void tellNews() {
         var newest = kv.revision();
         if (index.size() == 0) {
@@ -86,12 +92,16 @@ final class WatchDesk implements CatchUp.Outcome {
         }
     }
 
-    /** Lets watches that lag read on, for a bounded step. */
+    /**
+ * Advances lagging watches by one bounded step.
+ */
     void catchUp() {
         catchUp.step(told, this);
     }
 
-    /** Answers those who wait to hear that everything has been told. */
+    /**
+ * Answers the progress requests of streams that have caught up.
+ */
     void answerInquiries() {
         inquiring.removeIf(
                 stream -> {
@@ -107,7 +117,9 @@ final class WatchDesk implements CatchUp.Outcome {
                 });
     }
 
-    /** Tells the silent watches of the streams whose time has come how far they are. */
+    /**
+ * Sends progress notifications to the idle watches of streams that are due.
+ */
     void tellProgress() {
         clock.strike(this::tellProgress);
     }
@@ -132,7 +144,9 @@ final class WatchDesk implements CatchUp.Outcome {
         watch.stream.tell(new WatchAnswer.Compacted(watch.id, kv.compactedRevision()));
     }
 
-    /** What begins before all history is told the future, unless some of it is gone. */
+    /**
+ * A negative start means "from now on", unless there has been a compaction.
+ */
     private boolean isFromNowOn(long start) {
         return start == 0 || (start < 0 && kv.compactedRevision() <= 0);
     }
@@ -192,7 +206,9 @@ final class WatchDesk implements CatchUp.Outcome {
         bytes += ids.weight();
     }
 
-    /** Several questions at once are one. */
+    /**
+ * Pending progress requests are coalesced.
+ */
     private void inquire(WatchStream stream) {
         if (stream.inquiry == 0) {
             inquiring.add(stream);
@@ -243,7 +259,9 @@ final class WatchDesk implements CatchUp.Outcome {
         }
     }
 
-    /** What comes next is gone, after an image of a leader or a very long pause. */
+    /**
+ * Skips compacted revisions, after a snapshot install or a very long pause.
+ */
     private void skipTo(long compacted) {
         for (var stream : List.copyOf(streams)) {
             for (var watch : List.copyOf(stream.watches.values())) {

@@ -1,10 +1,9 @@
 package turtlelab.node.watch;
 
 /**
- * How much there is to watch.
- *
+ * A snapshot of the watch gauges.
  * @param watches of all streams
- * @param slow watches that lag behind
- * @param waitingEvents told, but not yet taken by their clients
+ * @param slow lagging watches
+ * @param waitingEvents events queued for their clients
  */
 public record WatchFigures(int watches, int streams, int slow, long waitingEvents) {}

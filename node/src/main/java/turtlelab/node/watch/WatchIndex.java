@@ -7,8 +7,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
 /**
- * Finds the watches that a change of a key concerns: single keys by hash, ranges by a tree of
- * intervals. Watches of the same range stand together. Not for several threads.
+ * An index from keys to watches: single keys in a hash map, ranges in an interval tree. Watches of the same range form a group. Not thread-safe.
  */
 final class WatchIndex {
     private final Map<Bytes, Group> keys = new HashMap<>();
@@ -28,7 +27,7 @@ final class WatchIndex {
     void remove(Watch watch) {
         var group = watch.group;
         if (group == null) {
-            throw new IllegalStateException("a watch that is in no index");
+            throw new IllegalStateException("the watch is not indexed");
         }
         group.remove(watch);
         size--;
@@ -37,7 +36,9 @@ final class WatchIndex {
         }
     }
 
-    /** Tells each group whose range holds the key. */
+    /**
+ * Visits each group whose range contains the key.
+ */
     void find(Bytes key, Consumer<Group> visitor) {
         var single = keys.get(key);
         if (single != null) {

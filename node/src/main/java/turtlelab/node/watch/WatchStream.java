@@ -10,12 +10,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The watches of one client on one stream. What the client says goes into a mailbox, from any
- * thread; all the rest belongs to the watch thread.
- *
- * <p>Answers go straight to the client while it takes them. Else a bounded number of them waits
- * here, in order; a watch that finds no room any more lags, and reads its events from the history
- * later. So a slow client costs a bounded amount of memory, however much happens.
+ * The watches of one client on one stream. Requests go into a mailbox, from any thread; everything else belongs to the watch thread. <p>Responses go straight to the client while it is ready, otherwise into a bounded queue. When that is full a watch lags, and reads its events from the history later. So a slow client costs bounded memory.
  */
 public final class WatchStream {
     private static final int MOST_WAITING = 4096;
@@ -28,7 +23,7 @@ public final class WatchStream {
     private final Queue<StreamRequest> mailbox = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
 
-    // Of the watch thread.
+    // Watch thread only.
     final Map<Long, Watch> watches = new HashMap<>();
     final CompactedIds compacted = new CompactedIds();
     final ArrayDeque<Watch> lagging = new ArrayDeque<>();
@@ -38,7 +33,9 @@ public final class WatchStream {
     long progressDue;
     boolean inClock;
 
-    /** The client wants to hear when everything up to this revision has been told; 0: nothing. */
+    /**
+ * The revision that a pending progress request waits for; 0 for none.
+ */
     long inquiry;
 
     private final ArrayDeque<WatchAnswer> waiting = new ArrayDeque<>();
@@ -47,29 +44,34 @@ public final class WatchStream {
     private long nextId;
 
     /**
-     * A stream without watches.
-     *
-     * @param owner is told, on any thread, that the stream has something to say
-     * @param events counts those of all streams
-     */
+ * A stream without watches.
+ * @param owner notified, on any thread, when the stream needs processing
+ * @param events the counters for all streams
+ */
     WatchStream(WatchClient client, Consumer<WatchStream> owner, EventCounts events) {
         this.client = client;
         this.owner = owner;
         this.events = events;
     }
 
-    /** The client asks for something; no more than {@link WatchClient#ask asked} for. */
+    /**
+ * Queues a client's request, within the limit set by {@link WatchClient#ask}.
+ */
     public void request(StreamRequest request) {
         mailbox.add(request);
         notice();
     }
 
-    /** The client takes more again. */
+    /**
+ * Signals that the client can take more responses.
+ */
     public void ready() {
         notice();
     }
 
-    /** The client has gone; its watches end. */
+    /**
+ * Signals that the client has disconnected, which cancels its watches.
+ */
     public void closed() {
         closed = true;
         notice();
@@ -79,12 +81,16 @@ public final class WatchStream {
         return closed;
     }
 
-    /** The watch thread looks now; whatever is said from here on makes it look again. */
+    /**
+ * Called before processing, so that any later activity schedules the stream again.
+ */
     void looked() {
         noticed.set(false);
     }
 
-    /** The oldest request; null when there is none. Once answered, one more may come. */
+    /**
+ * The oldest request, or null. Once it is answered, the client may send another.
+ */
     @Nullable StreamRequest nextRequest() {
         var request = mailbox.poll();
         if (request != null) {
@@ -93,17 +99,23 @@ public final class WatchStream {
         return request;
     }
 
-    /** Whether one more answer has its place; without it a watch must lag. */
+    /**
+ * Whether another response can be queued; if not, a watch must lag.
+ */
     boolean hasRoom() {
         return waiting.size() < MOST_WAITING && waitingBytes < MOST_WAITING_BYTES;
     }
 
-    /** Whether everything told so far is on its way and the client takes more. */
+    /**
+ * Whether the queue is empty and the client is ready.
+ */
     boolean isFree() {
         return waiting.isEmpty() && client.isReady();
     }
 
-    /** Sends, or keeps for later; in order in any case. */
+    /**
+ * Sends or queues a response, preserving order.
+ */
     void tell(WatchAnswer answer) {
         if (isFree()) {
             send(answer);
@@ -114,7 +126,9 @@ public final class WatchStream {
         }
     }
 
-    /** Sends what waits, as far as the client takes it, and lets as many requests come. */
+    /**
+ * Sends queued responses while the client is ready, and allows as many requests as were handled.
+ */
     void flush() {
         while (!waiting.isEmpty() && client.isReady()) {
             var answer = waiting.remove();
@@ -133,7 +147,9 @@ public final class WatchStream {
         client.send(answer);
     }
 
-    /** Gives up what waits: nobody will take it. */
+    /**
+ * Drops the queued responses of a closed stream.
+ */
     void discard() {
         waiting.forEach(answer -> events.waiting().add(-answer.events()));
         waiting.clear();

@@ -9,11 +9,7 @@ import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.replica.Replica;
 
 /**
- * All watches of this member, and the one thread, {@code watch}, that leads them. It sleeps until
- * revisions are published or a client says something; then it reads the new history once and tells
- * the watches whose ranges it touches. In between, watches that lag read the older history step by
- * step, so that nobody waits long for anybody else. An idle watch costs its memory and nothing
- * more.
+ * The owner of this member's watches and of the {@code watch} thread. The thread sleeps until revisions are published or a client sends a request; it then reads the new history once and notifies the matching watches. In between, lagging watches catch up in small steps, so none delays the others. An idle watch costs only memory.
  */
 public final class Watches implements AutoCloseable {
     private static final long LONGEST_SLEEP_NANOS = 1_000_000_000;
@@ -39,11 +35,10 @@ public final class Watches implements AutoCloseable {
     }
 
     /**
-     * Starts to watch.
-     *
-     * @param progressInterval between two notices to watches that want to hear that nothing happens
-     * @param fatal told of a bug that ended the thread: watches that stand still must not look idle
-     */
+ * Starts the thread.
+ * @param progressInterval between two progress notifications
+ * @param fatal called if a bug stops the thread, since stalled watches must not look idle
+ */
     public static Watches start(
             Replica replica, Time time, Duration progressInterval, FatalHandler fatal) {
         var watches = new Watches(replica, time, progressInterval, fatal);
@@ -52,7 +47,9 @@ public final class Watches implements AutoCloseable {
         return watches;
     }
 
-    /** A stream of watches for a client, who may put one request and is then asked for more. */
+    /**
+ * Opens a stream. The client may send one request, and more as flow control allows.
+ */
     public WatchStream open(WatchClient client) {
         return new WatchStream(
                 client,
@@ -68,7 +65,9 @@ public final class Watches implements AutoCloseable {
         return figures;
     }
 
-    /** Given to clients since the start; an event counts once for each watch that heard of it. */
+    /**
+ * The events sent since startup, counted once per watch.
+ */
     public long sentEvents() {
         return events.sent().sum();
     }
@@ -76,7 +75,7 @@ public final class Watches implements AutoCloseable {
     private void run() {
         try {
             while (!closed) {
-                listening = true; // before anything is looked at: what is published later rings
+                listening = true; // set before reading, so that any later publication signals
                 round();
                 figures = desk.figures();
                 if (noticed.isEmpty() && !desk.hasWork()) {
@@ -85,11 +84,13 @@ public final class Watches implements AutoCloseable {
                 }
             }
         } catch (RuntimeException e) {
-            fatal.failed("watches stand still", e);
+            fatal.failed("the watch thread failed", e);
         }
     }
 
-    /** On the path of every write: without any stream nobody is woken. */
+    /**
+ * On the path of every write; without streams the thread is not woken.
+ */
     private void published() {
         if (listening) {
             doorbell.ring();
@@ -97,7 +98,7 @@ public final class Watches implements AutoCloseable {
     }
 
     private void round() {
-        desk.tellNews(); // newcomers need not hear what nobody waited for
+        desk.tellNews(); // first, so that new watches skip revisions that had no watcher
         for (int i = 0; i < STREAMS_PER_ROUND; i++) {
             var stream = noticed.poll();
             if (stream == null) {

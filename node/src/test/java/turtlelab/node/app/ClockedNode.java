@@ -13,17 +13,20 @@ import turtlelab.node.app.flags.Settings;
 import turtlelab.node.base.Time;
 
 /**
- * A {@code turtled} whose wall clock stands where a file says, in seconds of Unix: the identities
- * of members that are added come from it. Played in the seeds' transcripts.
+ * A {@code turtled} whose wall clock is read from a file, in Unix seconds; the IDs of added members derive from it. Used to replay the seeds' transcripts.
  */
 public final class ClockedNode {
 
-    /** The variable of the environment that names the file. */
+    /**
+ * The environment variable that names the file.
+ */
     public static final String FILE = "CLOCK";
 
     private ClockedNode() {}
 
-    /** Runs until the process is ended. */
+    /**
+ * Runs until the process is terminated.
+ */
     public static void main(String[] args) throws Exception {
         var file = Path.of(requireNonNull(System.getenv(FILE), FILE));
         var settings = Settings.of(FlagParser.parse(List.of(args)).values(), System.getenv());

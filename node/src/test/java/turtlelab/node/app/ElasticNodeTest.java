@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.cluster.Cluster;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/** Nodes that join in one go: entry, start, catching up, vote. */
+/**
+ * Tests nodes that join in one step: member add, start, catch-up, promotion.
+ */
 class ElasticNodeTest {
     @TempDir Path folder;
     private final List<TestNode> nodes = new ArrayList<>();
@@ -54,7 +56,7 @@ class ElasticNodeTest {
         eventually(() -> voters().size() == 2);
         System.out.printf("joined in %d ms%n", (System.nanoTime() - begin) / 1_000_000);
         assertThat(nodes.getLast().get("colour")).contains("red");
-        eventually(() -> seesTheOther()); // which is how others learn that somebody lives
+        eventually(() -> seesTheOther()); // which is how others learn that a member is alive
 
         nodes.getLast().close();
         nodes.getLast().start("", seeds, "--join-strategy=add"); // comes back with its data
@@ -67,7 +69,7 @@ class ElasticNodeTest {
                         "cluster join failed: cluster is already full with 2 members: raise");
         assertThatThrownBy(() -> node(4).start("", seeds, "--join-strategy=prepare"))
                 .isInstanceOf(StartFailure.class)
-                .hasMessageContaining("no entry waits for http://127.8.61.4:2380");
+                .hasMessageContaining("no member entry is prepared for http://127.8.61.4:2380");
         assertThat(voters()).hasSize(2);
     }
 
@@ -78,7 +80,9 @@ class ElasticNodeTest {
         return cluster.peersSeen().getOrDefault(other, false);
     }
 
-    /** Whatever the flags say: it knows who it is, and nobody has to answer. */
+    /**
+ * Whatever the flags say: it has its identity, so discovery need not be reachable.
+ */
     @Test
     void whoHasDataAsksNeitherDnsNorAService() throws Exception {
         found();

@@ -25,7 +25,9 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import turtlelab.node.base.Closer;
 
-/** jetcd keeps leases alive on whole nodes, until it is gone. The tests wait most of the time. */
+/**
+ * Tests that jetcd keeps leases alive on full nodes until it closes. The tests mostly wait.
+ */
 @Execution(ExecutionMode.CONCURRENT)
 final class JetcdLeaseTest {
     private static final Duration LONGER_THAN_THE_TTL = Duration.ofSeconds(5);
@@ -82,7 +84,7 @@ final class JetcdLeaseTest {
     }
 
     private long keptAlive(Client client) throws Exception {
-        // A first keepalive loads so many classes that a short lease could end meanwhile.
+        // The first keepalive loads so many classes that a short lease could expire meanwhile.
         var patient = wait(client.getLeaseClient().grant(600)).getID();
         wait(client.getLeaseClient().keepAliveOnce(patient));
         wait(client.getKVClient().put(bytes("warm"), bytes("up")));
@@ -104,7 +106,9 @@ final class JetcdLeaseTest {
         return lease;
     }
 
-    /** A read that fails while there is no leader says nothing. */
+    /**
+ * A read that fails while there is no leader is inconclusive.
+ */
     private static boolean isGone(Client client, ByteSequence key) {
         try {
             return wait(client.getKVClient().get(key)).getCount() == 0;

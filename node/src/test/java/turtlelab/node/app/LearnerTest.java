@@ -17,7 +17,9 @@ import turtlelab.node.oracle.RealEtcd;
 import turtlelab.node.peer.http.PeerCalls;
 import turtlelab.node.tls.PortTls;
 
-/** A member that learns, on whole nodes: what it answers, and what it may become. */
+/**
+ * Tests a learner on full nodes: which requests it serves, and its promotion.
+ */
 final class LearnerTest {
     private static final String CANNOT = "etcdserver: rpc not supported for learner";
 
@@ -32,7 +34,9 @@ final class LearnerTest {
                     "/lease/leases", "{}",
                     "/cluster/member/list", "{}");
 
-    /** What etcdctl 3.4.23 says where an etcd 3.4.23 learns; identities and sizes left out. */
+    /**
+ * The output of etcdctl 3.4.23 against an etcd 3.4.23 learner, without IDs and sizes.
+ */
     private static final Map<String, String> AT_A_LEARNER =
             Map.ofEntries(
                     Map.entry("endpoint status", ".*, false, true, \\d+, \\d+, \\d+, "),

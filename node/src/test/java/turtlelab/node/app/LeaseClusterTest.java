@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.replica.Replica;
 
-/** Leases on whole nodes: through restarts, snapshots and other leaders. */
+/**
+ * Tests leases on full nodes, across restarts, snapshots and leader changes.
+ */
 final class LeaseClusterTest {
     @TempDir private Path directory;
 
@@ -42,7 +44,9 @@ final class LeaseClusterTest {
         assertThat(follower.v3("/lease/timetolive", "{\"ID\":7}")).contains("\"TTL\":\"-1\"");
     }
 
-    /** On a busy machine the start of that server can take longer than a lease lives. */
+    /**
+ * On a busy machine, starting that server can take longer than a lease's TTL.
+ */
     @Test
     void aKeepaliveAtAFollowerDoesNotWaitForAnHttpServerOfTheLeader() throws Exception {
         var before = peerServerThreads();

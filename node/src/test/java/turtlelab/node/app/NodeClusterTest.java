@@ -22,7 +22,9 @@ import turtlelab.node.base.Closer;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.member.Members.Answer;
 
-/** Whole nodes over loopback: the pieces fit together. */
+/**
+ * Integration tests of full nodes over loopback.
+ */
 final class NodeClusterTest {
     @TempDir Path directory;
 
@@ -92,7 +94,7 @@ final class NodeClusterTest {
         var second = running.add(new TestNode(directory, 13, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
         assertThat(added).isInstanceOf(Answer.Changed.class);
-        eventually(() -> !first.healthy()); // the answer may overtake Raft's own count
+        eventually(() -> !first.healthy()); // the response may arrive before Raft's own count changes
 
         second.start(first.entry() + "," + second.entry(), "--initial-cluster-state=existing");
         eventually(second::healthy);
@@ -153,7 +155,7 @@ final class NodeClusterTest {
             try (var socket = new Socket("127.8.17.1", i % 2 == 0 ? 2379 : 2380)) {
                 socket.getOutputStream().write(bytes);
             } catch (IOException _) {
-                // Refused in mid-sentence, as it should be.
+                // Closed in the middle of the write, as expected.
             }
         }
         assertThat(node.put("still", "there")).isTrue();

@@ -128,7 +128,7 @@ final class NodeConfigTest {
                 "--discovery-srv-expect=3|--discovery-srv-expect without --discovery-srv",
                 "--discovery-srv=a.b --discovery-srv-expect=100|--discovery-srv-expect: use 1 to"
                         + " 99",
-                "--dns-server=h:99999|--dns-server: \"h:99999\" is no host:port",
+                "--dns-server=h:99999|--dns-server: \"h:99999\" is not host:port",
                 "--listen-peer-urls=|--listen-peer-urls must name at least one URL",
                 "--log-level=loud|unknown log-level \"loud\"",
             })
@@ -142,9 +142,8 @@ final class NodeConfigTest {
             value = {
                 "--discovery-token=t|--discovery-endpoints and --discovery-token go together",
                 "--discovery-endpoints=h:1|--discovery-endpoints and --discovery-token go together",
-                "--discovery-endpoints=h:1 --discovery-token=a/b|and a word without a slash",
-                "--discovery-endpoints=https://h:1 --discovery-token=t|--discovery-endpoints"
-                        + " https://h:1: joining by itself works over http:// only",
+                "--discovery-endpoints=h:1 --discovery-token=a/b|and a token without a slash",
+                "--discovery-endpoints=https://h:1 --discovery-token=t|--discovery-endpoints https://h:1: automatic joining works over http:// only",
                 "--discovery-endpoints=h:1 --discovery-token=t --discovery-srv=a.b|multiple"
                         + " discovery or bootstrap flags are set",
             })

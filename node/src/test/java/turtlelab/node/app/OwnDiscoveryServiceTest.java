@@ -22,7 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One of our nodes as the discovery service of others: of our own, and of real etcds. */
+/**
+ * Tests turtled as the discovery service for turtled and for real etcd nodes.
+ */
 class OwnDiscoveryServiceTest {
     private static final int SERVICE = 100;
     private static final String ETCD = "/usr/bin/etcd";
@@ -115,7 +117,9 @@ class OwnDiscoveryServiceTest {
                 .start();
     }
 
-    /** What is answered; empty when nobody answers. */
+    /**
+ * The response; empty if there is none.
+ */
     private String answers(String url) {
         try {
             return get(url);

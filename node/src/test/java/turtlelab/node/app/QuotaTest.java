@@ -7,7 +7,9 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The way out of a full store, as etcd's documentation tells it, on a whole node. */
+/**
+ * Tests etcd's documented recovery from an exceeded quota, on a full node.
+ */
 final class QuotaTest {
     private static final String FULL = "etcdserver: mvcc: database space exceeded";
     private static final String KIBIBYTES = "A".repeat(40_000);

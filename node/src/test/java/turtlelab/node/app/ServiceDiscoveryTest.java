@@ -26,7 +26,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.cluster.Cluster;
 import turtlelab.join.cluster.KeySpace;
 
-/** Our nodes as clients of a discovery service that is a real etcd. */
+/**
+ * Tests turtled with a real etcd as its discovery service.
+ */
 class ServiceDiscoveryTest {
     private static final String CLIENT = "http://127.8.60.100:2379";
     private static final String PEER = "http://127.8.60.100:2380";
@@ -114,7 +116,7 @@ class ServiceDiscoveryTest {
 
         nodes.getFirst().close();
         etcd.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
-        nodes.getFirst().start("", token); // it has started before: nobody is asked
+        nodes.getFirst().start("", token); // it has started before, so discovery is skipped
     }
 
     private void startTogether(int size, String... flags) throws Exception {
@@ -131,7 +133,9 @@ class ServiceDiscoveryTest {
         eventually("the cluster gets healthy", () -> nodes.stream().allMatch(TestNode::healthy));
     }
 
-    /** etcd 3.6's discovery, in the keys of an etcd that does not know it. */
+    /**
+ * etcd 3.6's discovery protocol, using the keys of an older etcd.
+ */
     @Test
     void theyMeetInTheV3KeysOfARealEtcdToo() throws Exception {
         var keys = new KeySpace(new Cluster(List.of(CLIENT), Duration.ofSeconds(5)));

@@ -9,7 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** A {@code turtled} in a process of its own, to be killed as real ones are. */
+/**
+ * A {@code turtled} in its own process, so that tests can kill it.
+ */
 public final class TurtledProcess implements AutoCloseable {
     private static final long SIGINT_BIT = 1 << 1;
     private static final int REHEARSAL_SECONDS = 360;
@@ -27,7 +29,9 @@ public final class TurtledProcess implements AutoCloseable {
         this.log = log;
     }
 
-    /** By its launcher, as users do; small and brief, unless the environment says otherwise. */
+    /**
+ * Starts it by the launcher, with a small heap and C1 only unless the environment overrides it.
+ */
     public static TurtledProcess start(
             Path log, Map<String, String> environment, List<String> flags) throws IOException {
         rehearseOnce();
@@ -53,7 +57,9 @@ public final class TurtledProcess implements AutoCloseable {
         }
     }
 
-    /** By whatever command becomes one. */
+    /**
+ * Starts it by any command that runs turtled.
+ */
     public static TurtledProcess launch(
             Path log, Map<String, String> environment, List<String> command) throws IOException {
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
@@ -68,7 +74,9 @@ public final class TurtledProcess implements AutoCloseable {
         process.destroy();
     }
 
-    /** Ctrl-C; or SIGTERM, which means the same, where whoever runs the tests ignores Ctrl-C. */
+    /**
+ * Ctrl-C; or the equivalent SIGTERM if the test runner ignores Ctrl-C.
+ */
     public void interrupt() throws IOException, InterruptedException {
         var status = Path.of("/proc/" + process.pid() + "/status");
         var ignored =
@@ -83,7 +91,9 @@ public final class TurtledProcess implements AutoCloseable {
         signal(ignored ? "TERM" : "INT");
     }
 
-    /** SIGSTOP: it stands still. */
+    /**
+ * SIGSTOP.
+ */
     public void pause() throws IOException, InterruptedException {
         signal("STOP");
     }
@@ -109,7 +119,9 @@ public final class TurtledProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** The exit code; fails when the process is still there after so many seconds. */
+    /**
+ * The exit code; fails if the process is still running after this many seconds.
+ */
     public int exitWithin(int seconds) throws InterruptedException {
         if (!process.waitFor(seconds, TimeUnit.SECONDS)) {
             throw new AssertionError("still running after " + seconds + " s:\n" + output());

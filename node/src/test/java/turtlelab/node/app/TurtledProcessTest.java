@@ -16,7 +16,9 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.app.supervisor.NotifySocket;
 
-/** What only a process can show: exit codes, signals, a death without warning. */
+/**
+ * Tests that need a real process: exit codes, signals, crashes.
+ */
 final class TurtledProcessTest {
     @TempDir Path directory;
 
@@ -44,11 +46,13 @@ final class TurtledProcessTest {
             }
             second.stop();
             assertThat(second.exitWithin(20)).isEqualTo(143);
-            assertThat(second.output()).contains("left in good order");
+            assertThat(second.output()).contains("stopped gracefully");
         }
     }
 
-    /** For units of {@code Type=notify}; the others of its cluster are nowhere. */
+    /**
+ * For units of {@code Type=notify}; the other members are not running.
+ */
     @Test
     @EnabledOnOs(OS.LINUX)
     void theServiceManagerIsToldWhenItListensThoughThereIsNoQuorum() throws Throwable {

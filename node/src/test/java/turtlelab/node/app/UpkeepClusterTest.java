@@ -28,7 +28,9 @@ import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.Operation;
 
-/** Whole nodes whose data is damaged, or whose majority is lost. */
+/**
+ * Tests full nodes whose data is corrupt, or whose quorum is lost.
+ */
 final class UpkeepClusterTest {
     private static final String CHECKED = "--experimental-corrupt-check-time=200ms";
 
@@ -87,7 +89,9 @@ final class UpkeepClusterTest {
         assertThat(put(nodes.getFirst(), "k")).isInstanceOf(Result.Kv.class);
     }
 
-    /** What a crash at the wrong moment may do to a member, done to one that runs. */
+    /**
+ * Simulates on a running member what a badly timed crash could do.
+ */
     @Test
     void aMemberThatHasAppliedAWriteTwiceIsFoundWhileItRuns() throws Exception {
         var nodes = start(43, CHECKED);

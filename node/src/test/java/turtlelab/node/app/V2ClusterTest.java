@@ -19,7 +19,9 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.http.v2.RawHttp;
 
-/** What v2 knows beside its keys, through restarts and images: users, roles, history. */
+/**
+ * Tests that v2 users, roles and history survive restarts and snapshots.
+ */
 final class V2ClusterTest {
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
 
@@ -46,7 +48,7 @@ final class V2ClusterTest {
 
         keysAreGuarded(node);
         thePastIsKnown(node);
-        // A node that starts publishes its name once more, which counts.
+        // A starting node publishes its name again, which advances the index.
         assertThat(index(node)).isBetween(index, index + 1);
     }
 

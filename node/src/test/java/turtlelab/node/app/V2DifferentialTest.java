@@ -17,10 +17,7 @@ import turtlelab.node.http.v2.RawHttp;
 import turtlelab.node.oracle.RealEtcd;
 
 /**
- * The same conversations with a whole fresh node and with a fresh etcd: each answer must be what
- * the script names, indexes and error bodies among them. Where the two differ on purpose the script
- * holds both answers and the reason. {@code -Dv2.record=true} writes both answers into {@code
- * target}, to be looked at before they go into a script.
+ * Runs the same HTTP scripts against a fresh node and a fresh etcd: each response must match the script, including indexes and error bodies. Where the two differ on purpose the script holds both responses and the reason. {@code -Dv2.record=true} writes both responses into {@code target}, for review before they go into a script.
  */
 final class V2DifferentialTest {
     private static final List<String> SCRIPTS =
@@ -57,7 +54,7 @@ final class V2DifferentialTest {
         RealEtcd.assumeInstalled();
         var script = HttpScript.named(name);
         var played = onEtcd(script, "first");
-        // On a busy machine etcd may answer "Internal Server Error" because it took too long.
+        // On a busy machine etcd may time out and return "Internal Server Error".
         if (!played.equals(script.expected(Engine.ETCD))) {
             played = onEtcd(script, "second");
         }
@@ -80,7 +77,7 @@ final class V2DifferentialTest {
 
     private String onTurtled(HttpScript script) throws Exception {
         var turtle = new TestNode(folder, 80, 1);
-        // The names and addresses that an etcd without flags has, so that identities are the same.
+        // Uses etcd's default names and addresses, so that the IDs are the same.
         var flags =
                 new String[] {
                     "--name=default",

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 
-/** The figures of {@code /v2/stats} and of the v2 store's metrics, on a whole cluster. */
+/**
+ * Tests {@code /v2/stats} and the v2 store's metrics on a full cluster.
+ */
 final class V2StatsClusterTest {
     private static final int WRITES = 20;
 

@@ -30,7 +30,7 @@ final class WaitingLogTest {
     @Test
     void whoJoinsWaitsToBeCalled() {
         assertThat(WaitingLog.complaint(status(0), List.of()))
-                .isEqualTo("not yet a member: waiting for the leader of the cluster to call");
+                .isEqualTo("not yet a member: waiting for the leader of the cluster to connect");
     }
 
     private static PeerStatus peer(int id, boolean active, String problem) {

@@ -25,7 +25,9 @@ import turtlelab.node.replica.HandTime;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.Asker;
 
-/** Tokens of both kinds, honest and forged. */
+/**
+ * Tests simple tokens and JWTs, valid and forged.
+ */
 class TokensTest {
     private static final Duration LIFE = Duration.ofMinutes(5);
     private static final Asker ANN = new Asker(Asker.Proof.JWT, "ann", 7);

@@ -15,7 +15,9 @@ import turtlelab.join.auto.Volunteer;
 import turtlelab.node.base.Time;
 import turtlelab.node.replica.FakeReplica;
 
-/** What a leader decided counts in its own term alone, and only while keys are as it saw them. */
+/**
+ * Tests that a leader's decision applies only in its own term, and only if the keys are unchanged.
+ */
 class HandsTest {
     private static final String PENALTY = AutoKeys.PENALTY + "h3";
 
@@ -39,7 +41,9 @@ class HandsTest {
         assertThat(keys()).containsExactly(PENALTY);
     }
 
-    /** Else a host that the next leader has just taken in would be left alone for a while. */
+    /**
+ * Otherwise a host that the next leader has just added would be passed over for a while.
+ */
     @Test
     void aDeposedLeaderPenalisesNobody() throws InterruptedException {
         replica.findLeader();
@@ -47,7 +51,9 @@ class HandsTest {
         assertThat(keys()).isEmpty();
     }
 
-    /** Who is nominated gets its vote when it has caught up; until then it costs no quorum. */
+    /**
+ * A nominee is promoted once it has caught up; until then it does not affect the quorum.
+ */
     @Test
     void aNomineeComesWithoutAVote() throws InterruptedException {
         var h3 = new Volunteer("h3", List.of("http://127.0.0.9:2380"), "", 1);
@@ -60,6 +66,6 @@ class HandsTest {
     @Test
     void aNoteOnAKeyThatHasChangedIsNotWritten() throws InterruptedException {
         assertThat(penalise()).isEmpty();
-        assertThat(penalise(new Call.Unchanged(PENALTY, 0))).contains("somebody else was quicker");
+        assertThat(penalise(new Call.Unchanged(PENALTY, 0))).contains("a key was changed concurrently");
     }
 }

@@ -15,9 +15,13 @@ import turtlelab.node.consensus.Role;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.FakeReplica;
 
-/** When the loop looks; what it decides then is shown elsewhere. */
+/**
+ * Tests when the loop runs; its decisions are tested elsewhere.
+ */
 class NominatorTest {
-    /** Far longer than any of these tests: a look in it was not due, but asked for. */
+    /**
+ * Far longer than any of these tests, so every pass must come from a wakeup.
+ */
     private static final Duration REST = Duration.ofHours(1);
 
     private final FakeReplica replica = new FakeReplica();
@@ -46,7 +50,9 @@ class NominatorTest {
                         .toList();
     }
 
-    /** Else a look's pause would come on top of the election that a dead leader's cluster needs. */
+    /**
+ * Otherwise a poll interval would add to the election time after a leader's death.
+ */
     @Test
     void whoTakesOfficeLooksAtOnce() throws InterruptedException {
         var term = replica.status().term();

@@ -21,9 +21,7 @@ class DiskTroubleTest {
         var failure = new IllegalStateException("writing failed", new UncheckedIOException(full));
         assertThat(DiskTrouble.in(failure, FOLDER))
                 .hasValue(
-                        "the disk is full: /data/turtle1/member/state.mv: No space left on device;"
-                                + " make room, then start this node again: nothing that was"
-                                + " acknowledged is lost");
+                        "the disk is full: /data/turtle1/member/state.mv: No space left on device; free some space, then start this node again: nothing that was acknowledged is lost");
     }
 
     @ParameterizedTest

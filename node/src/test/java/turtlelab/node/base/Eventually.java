@@ -6,17 +6,23 @@ import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Waits, in bounded time, for what other threads and other nodes do. */
+/**
+ * A polling wait, with a timeout, for the effects of other threads and nodes.
+ */
 public final class Eventually {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long FIRST_STEP_NANOS = 10_000_000;
 
-    /** Whoever waits for long asks less often: on a busy machine asking is what makes it wait. */
+    /**
+ * The backoff limit: on a busy machine, frequent polling itself causes the delay.
+ */
     private static final long LONGEST_STEP_NANOS = 80_000_000;
 
     private Eventually() {}
 
-    /** What is to become true; one that throws is not true yet. */
+    /**
+ * A condition to wait for; an exception counts as not true yet.
+ */
     @FunctionalInterface
     public interface Condition {
         boolean holds() throws Exception;
@@ -28,10 +34,9 @@ public final class Eventually {
     }
 
     /**
-     * Returns once it holds; fails after two minutes.
-     *
-     * @param what is waited for, for who reads the failure
-     */
+ * Returns once it holds; fails after two minutes.
+ * @param what a description for the failure message
+ */
     public static void eventually(String what, Condition condition) {
         long deadline = Time.SYSTEM.deadline(LIMIT);
         @Nullable Exception last = null;

@@ -20,7 +20,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.base.Bytes;
 
-/** Trees of every height are written and read again; what breaks a rule of the form is refused. */
+/**
+ * Tests that trees of every height round-trip, and that format violations are rejected.
+ */
 class BoltFileTest {
     private static final int FIRST_LEAF = 4 * Page.SIZE;
 
@@ -95,7 +97,7 @@ class BoltFileTest {
         var file = usual();
         assertRefused(
                 ByteBuffer.wrap(Arrays.copyOf(bytes(file), 9000)),
-                "ends after 9000 of " + file.capacity() + " bytes");
+                "truncated after 9000 of " + file.capacity() + " bytes");
     }
 
     @Test
@@ -147,7 +149,9 @@ class BoltFileTest {
         return bytes;
     }
 
-    /** Where they begin. */
+    /**
+ * The offsets of the branch pages.
+ */
     private static List<Integer> branches(ByteBuffer file) {
         return IntStream.iterate(0, at -> at < file.capacity(), at -> at + Page.SIZE)
                 .filter(

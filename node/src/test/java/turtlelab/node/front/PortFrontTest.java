@@ -156,7 +156,9 @@ class PortFrontTest {
         }
     }
 
-    /** With a patience longer than the wait: whoever is overlooked stays so. */
+    /**
+ * The sniffer's timeout exceeds the test's, so it cannot hide a missed connection.
+ */
     @Test
     void whoComesInABurstIsServed() throws Exception {
         try (var patient = open(new SnifferLimits(1024, 4096, Duration.ofSeconds(90)))) {

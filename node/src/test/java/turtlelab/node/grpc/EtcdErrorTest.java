@@ -7,11 +7,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * The refusals of etcd 3.4, each by code and text. That each is told when it should be, {@code
- * GrpcErrorsTest}, {@code OutcomeErrorsTest} and the scripts show. Not there are: "leader changed"
- * and "waiting for the applied index took too long" (a read is asked anew until its deadline),
- * "possibly due to connection lost" (a forwarded proposal is told by its leader), "not capable"
- * (one version of the protocol).
+ * Tests the code and text of etcd 3.4's errors. {@code GrpcErrorsTest}, {@code OutcomeErrorsTest} and the scripts test when each is returned. Not implemented: "leader changed" and "waiting for the applied index took too long" (reads retry until their deadline), "possibly due to connection lost" (the leader reports on a forwarded proposal), "not capable" (there is one protocol version).
  */
 class EtcdErrorTest {
     private static final String THEIRS =
@@ -28,7 +24,7 @@ class EtcdErrorTest {
             NOT_FOUND etcdserver: member not found
             RESOURCE_EXHAUSTED etcdserver: mvcc: database space exceeded
             RESOURCE_EXHAUSTED etcdserver: too many requests
-            RESOURCE_EXHAUSTED etcdserver: the answer does not fit; ask for less (a write is done)
+            RESOURCE_EXHAUSTED etcdserver: response too large; request less (writes were applied)
             FAILED_PRECONDITION etcdserver: lease already exists
             FAILED_PRECONDITION etcdserver: member ID already exist
             FAILED_PRECONDITION etcdserver: Peer URLs already exists
@@ -79,17 +75,19 @@ class EtcdErrorTest {
             DEADLINE_EXCEEDED context deadline exceeded
             """;
 
-    /** Where etcd has no words. */
+    /**
+ * Errors with no equivalent in etcd.
+ */
     private static final String OURS =
             """
             INVALID_ARGUMENT etcdserver: invalid compare in txn request
             INVALID_ARGUMENT etcdserver: unknown alarm or action
             UNAVAILABLE etcdserver: another membership change is in progress
             UNAVAILABLE etcdserver: request timed out, leader transfer took too long
-            UNAVAILABLE etcdserver: authentication was turned on; ask again
+            UNAVAILABLE etcdserver: authentication was enabled; retry the request
             UNIMPLEMENTED etcdserver: not supported by this node
-            RESOURCE_EXHAUSTED etcdserver: too many large answers are under way; ask again later\
-             (a write is done)
+            RESOURCE_EXHAUSTED etcdserver: too many large responses in flight; retry later\
+             (writes were applied)
             INTERNAL grpc: error unmarshalling request
             INTERNAL etcdserver: internal error
             """;

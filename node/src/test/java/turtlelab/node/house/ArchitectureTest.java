@@ -16,7 +16,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.join.house.Layers;
 import turtlelab.join.house.TopDown;
 
-/** Who may use whom in the node. */
+/**
+ * Tests the dependency rules between the node's packages.
+ */
 class ArchitectureTest implements TopDown {
 
     private static final String NODE = "turtlelab.node.";

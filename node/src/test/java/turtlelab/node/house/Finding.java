@@ -2,7 +2,9 @@ package turtlelab.node.house;
 
 import java.nio.file.Path;
 
-/** One breach of a house rule, told so that an editor can jump to it. */
+/**
+ * A violation of a repository rule, formatted so that an editor can jump to it.
+ */
 record Finding(Path file, int line, String what) {
 
     @Override

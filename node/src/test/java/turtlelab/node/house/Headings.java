@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
-/** What GitHub calls the headings of a document in addresses. */
+/**
+ * A generator of the anchors that GitHub gives to Markdown headings.
+ */
 final class Headings {
 
     private static final Pattern HEADING = Pattern.compile("(?m)^#{1,6} +(.*?)[ #]*$");
@@ -15,7 +17,9 @@ final class Headings {
 
     private Headings() {}
 
-    /** Small letters and dashes; a heading that comes again is numbered. */
+    /**
+ * Anchors are lower case with dashes; repeated headings are numbered.
+ */
     static Set<String> anchors(String document) {
         var anchors = new HashSet<String>();
         Map<String, Integer> seen = new HashMap<>();

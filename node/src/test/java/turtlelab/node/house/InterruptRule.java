@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.regex.Pattern;
 
 /**
- * Nobody in the node interrupts another thread. Most of them may read the store, and Java closes a
- * file for everybody when a thread that reads it is interrupted. Waits end by a flag and whatever
- * they wait on; a pool ends by {@code shutdown} and an empty queue.
+ * A rule that no node thread interrupts another. Most threads may read the store, and interrupting a reader closes the file for all of them. Cancel a wait with a flag and a wakeup; stop a pool with {@code shutdown} and by clearing its queue.
  */
 final class InterruptRule {
 
@@ -17,11 +15,13 @@ final class InterruptRule {
                     "(?<!currentThread\\(\\))(?:\\.|::)\\s*(?:interrupt|shutdownNow)\\b"
                             + "|\\bcancel\\(true\\)");
 
-    /** Who may, once each, and why it harms nobody. */
+    /**
+ * The files that may interrupt once, with the reason it is safe.
+ */
     private static final Map<String, String> ALLOWED =
             Map.of(
                     "grpc/server/RpcServer.java", "gRPC ends connections, and interrupts nobody",
-                    "grpc/practice/Practice.java", "gRPC ends connections, and interrupts nobody",
+                    "grpc/practice/TrainingLoad.java", "gRPC ends connections, and interrupts nobody",
                     "http/gateway/Reading.java", "only while the thread waits for its client");
 
     private InterruptRule() {}

@@ -36,7 +36,9 @@ final class JavaText {
         return found < 0 ? found : found + end.length();
     }
 
-    /** A backslash takes the next character's meaning away, the closing quote's too. */
+    /**
+ * A backslash escapes the next character, including a quote.
+ */
     private int afterQuoted(String quote) {
         var next = at + quote.length();
         while (next < text.length() && !text.startsWith(quote, next))

@@ -9,10 +9,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A link in a document leads to a file that is there and, behind a {@code #}, to a heading in it.
- * Web addresses are not followed.
- *
- * @param text that of a document
+ * A rule that each link in a document points to an existing file and, after {@code #}, to a heading in it. Web addresses are not followed.
+ * @param text reads a document
  */
 record LinkRule(Predicate<Path> exists, Function<Path, String> text) implements Rule {
 

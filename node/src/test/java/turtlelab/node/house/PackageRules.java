@@ -16,7 +16,9 @@ final class PackageRules {
 
     private PackageRules() {}
 
-    /** A test package is introduced by the package of the same name in the main tree, too. */
+    /**
+ * A test package may rely on the package-info of the main package with the same name.
+ */
     static List<Finding> introduced(List<Source> sources) {
         var introduced =
                 sources.stream()

@@ -29,7 +29,9 @@ public record Repository(Path root) {
         return Files.exists(root.resolve(relative));
     }
 
-    /** What stands in a file. */
+    /**
+ * Reads a file.
+ */
     public String text(Path relative) {
         try {
             return Files.readString(root.resolve(relative));

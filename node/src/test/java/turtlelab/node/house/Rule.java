@@ -2,7 +2,9 @@ package turtlelab.node.house;
 
 import java.util.List;
 
-/** What must hold for one file. */
+/**
+ * A rule that checks one file.
+ */
 @FunctionalInterface
 interface Rule {
 

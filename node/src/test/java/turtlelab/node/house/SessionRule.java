@@ -6,8 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Commands of the manual stand in blocks marked {@code console}, which CI types. What it would
- * leave out is found: shells' other names, and prompts in blocks of another kind.
+ * A rule that the manual's commands are in {@code console} blocks, which CI runs. It reports what CI would skip: blocks marked as another shell, and prompts in other blocks.
  */
 final class SessionRule {
 

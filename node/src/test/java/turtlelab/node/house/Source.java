@@ -35,7 +35,9 @@ record Source(Path path, String text) {
         return is("sh") || text.startsWith("#!");
     }
 
-    /** Whether {@code folders} stand somewhere in the path, one after another. */
+    /**
+ * Whether the path contains {@code folders} as consecutive elements.
+ */
     boolean has(String folders) {
         return ("/" + unixPath()).contains("/" + folders + "/");
     }

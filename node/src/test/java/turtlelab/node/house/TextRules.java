@@ -10,13 +10,17 @@ final class TextRules {
     static final int MOST_LINES = 400;
     static final int MOST_COLUMNS = 100;
 
-    /** A clock, a sleep or chance that nobody handed in. */
+    /**
+ * Direct use of a clock, sleep or randomness that should be injected.
+ */
     private static final Pattern UNGIVEN =
             Pattern.compile(
                     "System\\.currentTimeMillis|System\\.nanoTime|Thread\\.sleep"
                             + "|new Random\\(|Math\\.random");
 
-    /** Tests may measure how long they wait and seed their own chance, but never just sleep. */
+    /**
+ * Tests may measure time and use seeded randomness, but never sleep.
+ */
     private static final Pattern UNGIVEN_IN_TESTS =
             Pattern.compile("Thread\\.sleep|new Random\\(\\)|Math\\.random");
 
@@ -48,7 +52,9 @@ final class TextRules {
         return findings;
     }
 
-    /** Only {@code base} and the benchmark may ask the machine for time or chance. */
+    /**
+ * Only {@code base} and the benchmark may use the system clock or randomness.
+ */
     static List<Finding> givenTimeAndChance(Source source) {
         if (!source.isJava() || source.has("base") || source.has("bench")) return List.of();
         var code = JavaText.codeOf(source.text());
@@ -60,7 +66,9 @@ final class TextRules {
         return matches(source, source.text(), LEFTOVER, "without an issue number");
     }
 
-    /** Addresses stand in {@code lab.yaml} alone. */
+    /**
+ * Lab addresses appear only in {@code lab.yaml}.
+ */
     static List<Finding> noLabAddress(Source source) {
         if (!source.isMain()) return List.of();
         return matches(source, source.text(), LAB_ADDRESS, "an address of the lab");

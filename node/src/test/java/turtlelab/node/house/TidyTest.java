@@ -7,7 +7,9 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The whole repository, all modules, against the rules of the house. */
+/**
+ * Checks all modules against the repository's conventions.
+ */
 class TidyTest {
 
     private static final Repository REPOSITORY = Repository.ofThisTest();

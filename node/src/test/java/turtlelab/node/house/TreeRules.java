@@ -17,7 +17,9 @@ import java.util.Set;
 import javax.tools.SimpleJavaFileObject;
 import javax.tools.ToolProvider;
 
-/** Rules that need Java's grammar; the JDK's own parser reads it. */
+/**
+ * Rules that need a Java syntax tree, which the JDK's parser provides.
+ */
 final class TreeRules {
 
     static final int MOST_METHOD_LINES = 50;

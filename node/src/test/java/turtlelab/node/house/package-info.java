@@ -1,4 +1,6 @@
-/** The rules of the house as tests: who may use whom, and what no formatter knows. */
+/**
+ * Tests of the architecture and of conventions that the formatter cannot check.
+ */
 @NullMarked
 package turtlelab.node.house;
 

@@ -62,7 +62,9 @@ class AccessRulesTest {
         }
     }
 
-    /** By hand, since no client lets others name the host. */
+    /**
+ * Uses a raw socket, since HTTP clients do not allow setting the Host header.
+ */
     private static String ask(TestPort port, String method, String path, String host, String origin)
             throws IOException {
         var from = origin.isEmpty() ? "" : "Origin: " + origin + "\r\n";

@@ -13,11 +13,15 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Time;
 import turtlelab.node.grpc.RequestLimits;
 
-/** Bodies that break HTTP's rules, or come in such numbers that memory must be shared. */
+/**
+ * Tests malformed request bodies, and bodies that compete for memory.
+ */
 class BadBodyTest {
     private static final String HEAD = "POST /v3/kv/put HTTP/1.1\r\nHost: test\r\n";
 
-    /** The longest bodies take all of it, one at a time. */
+    /**
+ * One body of the maximum size uses the whole budget.
+ */
     private static final int ROOM = 1 << 20;
 
     private TestPort port;
@@ -75,14 +79,16 @@ class BadBodyTest {
         }
     }
 
-    /** Whoever came before has to be admitted first; that takes a moment. */
+    /**
+ * Waits until the earlier requests have been admitted.
+ */
     private void awaitNoMoreMemory() throws IOException {
         long declared = BodyBudget.LONGEST_BODY;
         long deadline = Time.SYSTEM.deadline(Duration.ofSeconds(60));
         String status;
         do {
             try (var late = client(HEAD + "Content-Length: " + declared + "\r\n\r\n{")) {
-                late.shutdownOutput(); // whoever is admitted after all must not be waited for
+                late.shutdownOutput(); // do not wait for a request that is admitted after all
                 status = statusLine(late);
             }
         } while (!status.contains(" 429 ") && !Time.SYSTEM.isPast(deadline));

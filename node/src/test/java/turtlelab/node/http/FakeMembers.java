@@ -12,8 +12,7 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable;
 
 /**
- * Members without guards: changes go straight to the replica; {@link #answerNext} says otherwise
- * once.
+ * A fake that sends membership changes straight to the replica, without checks. {@link #answerNext} overrides one result.
  */
 public final class FakeMembers implements Members {
     private final Replica replica;
@@ -26,7 +25,9 @@ public final class FakeMembers implements Members {
         this.replica = replica;
     }
 
-    /** What the next request for a change comes to. */
+    /**
+ * Sets the result of the next change.
+ */
     synchronized void answerNext(Answer answer) {
         next = Optional.of(answer);
     }
@@ -41,7 +42,9 @@ public final class FakeMembers implements Members {
         return stalled.size();
     }
 
-    /** Answers all who wait: nobody knows what became of it. */
+    /**
+ * Completes all waiting requests with an unknown outcome.
+ */
     synchronized void goOn() {
         stalls = false;
         var unknown = new Answer.Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT));

@@ -44,7 +44,9 @@ import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Change;
 import turtlelab.node.state.Rejection;
 
-/** Every refusal over gRPC, by exact code and text. */
+/**
+ * Tests the exact code and text of every gRPC error.
+ */
 class GrpcErrorsTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
 

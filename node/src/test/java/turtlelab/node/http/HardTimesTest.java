@@ -16,7 +16,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a client port has to bear without harm to anybody else. */
+/**
+ * Tests that misbehaving clients and heavy load do not affect other clients.
+ */
 class HardTimesTest {
     private static final byte[] PREFACE = "PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n".getBytes(US_ASCII);
     private static final int WAIT_MILLIS = 20_000;
@@ -100,13 +102,14 @@ class HardTimesTest {
         assertHealthy();
     }
 
-    /** Etcd resets such a stream without a word. */
+    /**
+ * etcd resets such a stream without a response.
+ */
     @Test
     void anHttpPathAskedForByHttp2GetsAProperAnswer() throws Exception {
         try (var client = HttpClient.newBuilder().version(HttpClient.Version.HTTP_2).build();
                 var socket = connect()) {
-            // Java's client upgrades instead of knowing; so the frames are written by hand here,
-            // and the upgrade must fall back to HTTP/1.
+            // Java's client cannot use HTTP/2 with prior knowledge, so the frames are written by hand. Its upgrade must fall back to HTTP/1.
             socket.getOutputStream().write(PREFACE);
             socket.getOutputStream().write(emptySettings());
             socket.getOutputStream().write(getHealth());

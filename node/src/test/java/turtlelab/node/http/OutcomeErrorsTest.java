@@ -35,7 +35,9 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
-/** What is refused because of the cluster's state, not of the request, by exact code and text. */
+/**
+ * Tests the exact code and text of errors caused by the cluster's state, not by the request.
+ */
 class OutcomeErrorsTest {
     private static final ByteString A = ByteString.copyFromUtf8("a");
     private static final RangeRequest RANGE = RangeRequest.newBuilder().setKey(A).build();

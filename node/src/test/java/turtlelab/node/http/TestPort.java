@@ -12,7 +12,9 @@ import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.ThrowingHandler;
 import turtlelab.node.watch.Watches;
 
-/** A client port on a free port of an address of its own, on top of a replica without agreement. */
+/**
+ * A client port on a free port of its own address, backed by a fake replica without Raft.
+ */
 public final class TestPort implements AutoCloseable {
     private static final String HOST = "127.7.0.11";
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(100);

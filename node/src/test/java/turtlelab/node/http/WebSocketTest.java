@@ -24,14 +24,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.oracle.RealEtcd;
 
-/** The gateway over WebSockets, beside a real etcd's and by itself. */
+/**
+ * Tests the gateway over WebSockets, alone and compared with a real etcd.
+ */
 class WebSocketTest {
     private static final int PATIENCE_SECONDS = 20;
     private static final String END = "the end";
 
     private static final String PUT = "{\"key\":\"Zm9v\",\"value\":\"YmFy\"}";
 
-    /** What both are asked: a path, how many answers there are, what is sent. */
+    /**
+ * A scripted exchange: the path, the number of responses and the messages to send.
+ */
     private record Exchange(String path, int answers, List<String> messages) {
         Exchange(String path, int answers, String... messages) {
             this(path, answers, List.of(messages));
@@ -80,7 +84,9 @@ class WebSocketTest {
         port.close();
     }
 
-    /** A client that hears answers, and the end whatever brought it. */
+    /**
+ * A client that records responses and the end of the connection, whatever its cause.
+ */
     private static final class Client implements WebSocket.Listener, AutoCloseable {
         private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         private final StringBuilder text = new StringBuilder();
@@ -121,7 +127,9 @@ class WebSocketTest {
             heard.add(END);
         }
 
-        /** Whether it was taken by the network, at least. */
+        /**
+ * Returns whether the message was written to the socket.
+ */
         boolean send(String message) {
             return socket.sendText(message, true).handle((_, failure) -> failure == null).join();
         }

@@ -31,7 +31,9 @@ import turtlelab.node.state.Result;
 import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.kv.Operation;
 
-/** The clock of leases: on the leader, for the term of the leader, and never too early. */
+/**
+ * Tests lease timing: on the leader, within its term, and never too early.
+ */
 class LessorTest {
     private static final MemberId OTHER = new MemberId(2);
     private static final Duration PATIENCE = Duration.ofSeconds(7);
@@ -282,7 +284,9 @@ class LessorTest {
         assertThat(leases()).containsExactly(7L, 8L);
     }
 
-    /** Most sources of chance give two threads the same number when both ask at once. */
+    /**
+ * Most random generators can give two concurrent threads the same number.
+ */
     @Test
     void theSourceOfChanceIsAskedByOneThreadAtATime() throws Exception {
         var inside = new AtomicInteger();
@@ -334,7 +338,9 @@ class LessorTest {
         replica.findLeader();
     }
 
-    /** Another member leads, as this one knows it. */
+    /**
+ * Makes this member follow another leader.
+ */
     private void followAnother() {
         var voter = new MembershipChange.AddVoter(OTHER, List.of("http://10.0.0.2:2380"));
         replica.change(voter).join();
@@ -362,7 +368,9 @@ class LessorTest {
         return new LeaseAnswer.Running(left, granted, List.of());
     }
 
-    /** A leader that answers when it is told to. */
+    /**
+ * A fake leader that responds when the test says so.
+ */
     private static final class OtherLeader implements LeaderLine {
         private final List<List<Long>> asked = new ArrayList<>();
         private CompletableFuture<Optional<List<LeaseAnswer>>> next = new CompletableFuture<>();

@@ -11,11 +11,15 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/** A lessor whose member leads itself and can ask nobody else. */
+/**
+ * A factory of lessors whose member is the leader and has no peers.
+ */
 public final class LonelyLessor {
     private LonelyLessor() {}
 
-    /** Leads in the replica's present term; its duties have not begun. */
+    /**
+ * Creates an unstarted lessor that leads in the replica's current term.
+ */
     public static Lessor of(Replica replica) {
         var surroundings =
                 new Lessor.Surroundings(

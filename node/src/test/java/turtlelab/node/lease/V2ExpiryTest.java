@@ -73,7 +73,9 @@ class V2ExpiryTest {
         return replica.state().v2().get(path, false, false) instanceof V2Result.Event;
     }
 
-    /** How many keys went at a time. */
+    /**
+ * A listener that records the size of each expiry batch.
+ */
     private static final class Batches implements V2Listener {
         final List<Integer> sizes = new ArrayList<>();
 
@@ -93,7 +95,9 @@ class V2ExpiryTest {
         }
     }
 
-    /** Stands still until it is moved. */
+    /**
+ * A clock that advances only when the test moves it.
+ */
     private static final class HandClock implements Time {
         long millis;
 

@@ -13,7 +13,9 @@ import turtlelab.node.replica.HandTime;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.Operation;
 
-/** etcd 3.4's rules for auto compaction, with time moved by hand. */
+/**
+ * Tests etcd 3.4's auto compaction rules with a manual clock.
+ */
 class CompactionPlanTest {
     private final HandTime time = new HandTime();
 
@@ -89,7 +91,9 @@ class CompactionPlanTest {
         assertThat(plan.look(0, 21, true)).as("noted as done").isEmpty();
     }
 
-    /** Looks as often as the plan wants while revisions come one by one; what was compacted to. */
+    /**
+ * Polls at the policy's interval while the revision grows by one; returns the compaction targets.
+ */
     private List<Long> minutes(CompactionPlan plan, int looks, boolean leads) {
         var compacted = new ArrayList<Long>();
         for (int i = 0; i < looks; i++) {

@@ -18,7 +18,9 @@ import turtlelab.node.night.cluster.Portrait;
 import turtlelab.node.night.cluster.Turtle;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Takes a snapshot of a member while clients write, and makes a new cluster of it. */
+/**
+ * A helper that snapshots a member while clients write, and restores a new cluster from it.
+ */
 final class Backup {
     private static final int WRITTEN_FOR_NOTHING_MILLIS = 200;
     private static final Pattern REVISION = Pattern.compile("\"revision\":(\\d+)");
@@ -35,9 +37,8 @@ final class Backup {
     }
 
     /**
-     * What is written between the snapshot and the restoration is lost, and the clients know. A
-     * snapshot tells its revision, but not the index of its v2 keys: only where that was before.
-     */
+ * Writes between the snapshot and the restore are lost, and the clients are informed. A snapshot reports its revision; for the v2 index only an earlier value is known.
+ */
     String restore(Turtle of) throws Conviction, IOException, InterruptedException {
         turtles.raise();
         long index = Portrait.of(of).index();
@@ -68,7 +69,7 @@ final class Backup {
     private long revision() throws Conviction {
         var told = REVISION.matcher(run("status", file.toString()));
         if (!told.find()) {
-            throw new Conviction("snapshot status tells no revision");
+            throw new Conviction("snapshot status printed no revision");
         }
         return Long.parseLong(told.group(1));
     }

@@ -11,7 +11,9 @@ import turtlelab.node.night.cluster.Conviction;
 import turtlelab.node.night.cluster.Turtle;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Adds, replaces and removes members, as an operator does: one change after the other. */
+/**
+ * A helper that adds, replaces and removes members one at a time, as an operator does.
+ */
 final class Changes {
     private final Turtles turtles;
 

@@ -1,6 +1,8 @@
 package turtlelab.node.night;
 
-/** What is done to the cluster while clients write. A place counts around its members. */
+/**
+ * An action on the cluster while clients write. An index selects a member, modulo their number.
+ */
 sealed interface Deed {
     /** SIGKILL. */
     record Kill(int place) implements Deed {}
@@ -16,10 +18,14 @@ sealed interface Deed {
 
     record Defragment(int place) implements Deed {}
 
-    /** SIGKILL after so much of the time that a defragmentation takes; 100 is right after it. */
+    /**
+ * SIGKILL after this percentage of a defragmentation's duration; 100 is right after it.
+ */
     record DefragmentAndKill(int place, int percent) implements Deed {}
 
-    /** So many of the newest revisions stay. */
+    /**
+ * A compaction that keeps this many revisions.
+ */
     record Compact(int revisions) implements Deed {}
 
     /** The snapshot of one member becomes a new cluster. */
@@ -27,7 +33,9 @@ sealed interface Deed {
 
     record Add(boolean learner) implements Deed {}
 
-    /** A member that is dead for good makes room for one without data at the same address. */
+    /**
+ * Replaces a permanently dead member by an empty one at the same address.
+ */
     record Replace(int place) implements Deed {}
 
     record Remove(int place) implements Deed {}

@@ -4,7 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What was done to whom in the last rounds. */
+/**
+ * A log of the actions of the last rounds.
+ */
 final class Diary {
     private static final int ROUNDS = 5;
 
@@ -19,7 +21,9 @@ final class Diary {
         }
     }
 
-    /** Stands there until it is done. */
+    /**
+ * Records an action as pending until it completes.
+ */
     void tries(Deed deed) {
         last.getLast().add("tried " + deed);
     }

@@ -12,7 +12,9 @@ import turtlelab.node.night.cluster.Conviction;
 import turtlelab.node.night.cluster.Differences;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Runs rounds until the time is over, or a promise is broken. */
+/**
+ * The soak test: runs rounds until the time is up or a guarantee is violated.
+ */
 public final class Night {
     private static final int WHOLE_MINUTES = 2;
     private static final int MOST_MORE_MINUTES = 8;
@@ -26,7 +28,9 @@ public final class Night {
     private final Operator operator;
     private final Diary diary = new Diary();
 
-    /** By Ctrl-C, which ends the members: then nothing that they do is wrong. */
+    /**
+ * Set by Ctrl-C, which also stops the members, so their failures no longer count.
+ */
     private volatile boolean ending;
 
     private Night(Path directory, int network, long seed) {
@@ -40,10 +44,9 @@ public final class Night {
     }
 
     /**
-     * Exits with 1 when a promise was broken.
-     *
-     * @param args a folder of its own, a number for its network, minutes, and the seed
-     */
+ * Exits with 1 if a guarantee was violated.
+ * @param args a dedicated directory, a network number, minutes, and the seed
+ */
     public static void main(String[] args) throws Exception {
         var night = new Night(Path.of(args[0]), Integer.parseInt(args[1]), Long.parseLong(args[3]));
         System.exit(night.run(Integer.parseInt(args[2])) ? 0 : 1);
@@ -62,7 +65,9 @@ public final class Night {
         }
     }
 
-    /** Whether all promises were kept for so long. */
+    /**
+ * Whether all guarantees held for this long.
+ */
     private boolean isKept(int minutes) throws InterruptedException {
         long until = System.nanoTime() + TimeUnit.MINUTES.toNanos(minutes);
         try {
@@ -78,12 +83,14 @@ public final class Night {
         } catch (Conviction e) {
             tell(e.getMessage());
         } catch (StatusRuntimeException | IOException e) {
-            tell("a member did not do what it was asked for: " + e);
+            tell("a call to a member failed: " + e);
         }
         return false;
     }
 
-    /** A fault that never bit proves nothing: a slow machine gets more time. */
+    /**
+ * Continues until every fault has had an effect, which gives a slow machine more time.
+ */
     private void playTheRest(long until) throws Conviction, IOException, InterruptedException {
         while (!tally.missing().isEmpty()) {
             if (System.nanoTime() - until > 0) {

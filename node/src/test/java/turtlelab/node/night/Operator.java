@@ -23,7 +23,9 @@ import turtlelab.node.night.cluster.Conviction;
 import turtlelab.node.night.cluster.Turtle;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Does the deeds, and tells each in words. */
+/**
+ * An executor of actions that returns a description of each.
+ */
 final class Operator {
     private static final int STOPPING_SECONDS = 30;
     private static final int FEW_REVISIONS = 50;
@@ -71,7 +73,9 @@ final class Operator {
         return words;
     }
 
-    /** Started, if it is down. */
+    /**
+ * Returns the member, starting it if it is down.
+ */
     private Turtle up(int place) throws Conviction, IOException, InterruptedException {
         var member = turtles.at(place);
         if (!member.isUp()) {
@@ -109,7 +113,9 @@ final class Operator {
         return counted(DEFRAGMENTATIONS, "defragmented " + member.name());
     }
 
-    /** A compaction makes the free space that there is to give back. */
+    /**
+ * Compacts first, so that there is free space to reclaim.
+ */
     private String defragmentAndKill(Turtle member, int percent)
             throws Conviction, IOException, InterruptedException {
         compact(FEW_REVISIONS);

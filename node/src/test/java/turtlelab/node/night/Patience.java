@@ -4,7 +4,9 @@ import io.grpc.StatusRuntimeException;
 import java.util.concurrent.TimeUnit;
 import turtlelab.node.night.cluster.Conviction;
 
-/** Repeats what may be refused for a while: members start, leaders are elected. */
+/**
+ * A retry loop for calls that fail while members start or a leader is elected.
+ */
 final class Patience {
     private static final int SECONDS = 60;
 
@@ -17,10 +19,9 @@ final class Patience {
     }
 
     /**
-     * Returns when it is done.
-     *
-     * @param what it is, for who reads that it never was
-     */
+ * Retries until the call succeeds.
+ * @param what a description for the timeout error
+ */
     static void with(String what, Call call) throws Conviction, InterruptedException {
         long from = System.nanoTime();
         while (true) {

@@ -8,8 +8,7 @@ import java.util.List;
 import java.util.Random;
 
 /**
- * What happens in which round, drawn from a seed. Deeds are dealt like cards: before one comes
- * again more often than the others, all have been there.
+ * A seeded schedule of actions per round. Action types are drawn from a shuffled deck, so all occur before the deck repeats.
  */
 final class Plan {
     static final int FEWEST = 3;
@@ -28,7 +27,9 @@ final class Plan {
         this.chance = new Random(seed);
     }
 
-    /** A deed, so long after the one before. */
+    /**
+ * An action and its delay after the previous one.
+ */
     record Step(int afterMillis, Deed deed) {}
 
     private enum Card {
@@ -90,7 +91,9 @@ final class Plan {
         };
     }
 
-    /** The moment right after it is the worst. */
+    /**
+ * The moment right after a defragmentation is the most critical.
+ */
     private int percent() {
         return chance.nextBoolean() ? 100 : chance.nextInt(100);
     }

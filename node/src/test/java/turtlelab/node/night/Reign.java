@@ -8,7 +8,9 @@ import java.util.concurrent.locks.LockSupport;
 import turtlelab.node.night.cluster.Turtle;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Looks who leads all the time: counts elections, and measures how long nobody leads. */
+/**
+ * A monitor that polls for the leader, counts elections and measures leaderless time.
+ */
 final class Reign implements AutoCloseable {
     private static final long STEP_NANOS = 50_000_000;
     private static final int PATIENCE_MILLIS = 300;

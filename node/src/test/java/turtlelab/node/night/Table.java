@@ -8,7 +8,9 @@ import turtlelab.node.night.client.Clients;
 import turtlelab.node.night.cluster.Turtle;
 import turtlelab.node.night.cluster.Turtles;
 
-/** What a night was, in figures. */
+/**
+ * The statistics table of a soak run.
+ */
 record Table(Tally tally, Clients clients, Reign reign, Turtles turtles) {
     private static final Pattern RESIDENT =
             Pattern.compile("(?m)^process_resident_memory_bytes (\\S+)");
@@ -23,7 +25,7 @@ record Table(Tally tally, Clients clients, Reign reign, Turtles turtles) {
             lines.put(done.words(), "" + tally.of(done));
         }
         lines.put("writes acknowledged", "" + clients.acknowledged());
-        lines.put("writes with unknown end", "" + clients.unknown());
+        lines.put("indeterminate writes", "" + clients.unknown());
         lines.put("elections", "" + reign.elections());
         lines.put("longest time without a leader", "%.1f s".formatted(reign.longestSeconds()));
         for (var member : turtles.all()) {

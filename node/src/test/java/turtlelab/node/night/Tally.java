@@ -6,7 +6,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** How often what was done. Any thread. */
+/**
+ * Counters of the performed actions. Thread-safe.
+ */
 final class Tally {
     private final Map<Done, Integer> counts = new EnumMap<>(Done.class);
 
@@ -36,7 +38,9 @@ final class Tally {
         return counts.getOrDefault(done, 0);
     }
 
-    /** What never happened: a fault that never bit proves nothing. */
+    /**
+ * The actions that never took effect, and so were not tested.
+ */
     List<String> missing() {
         return Stream.of(Done.values()).filter(it -> of(it) == 0).map(Done::words).toList();
     }

@@ -1,6 +1,5 @@
 /**
- * The long run with real processes: what is done to them is drawn from a seed, and after each round
- * every member must have the same, and everything that was acknowledged. Started by .ci/night.
+ * The soak test with real processes and seeded faults. After each round all members must hold the same data, including every acknowledged write. Started by .ci/night.
  */
 @NullMarked
 package turtlelab.node.night;

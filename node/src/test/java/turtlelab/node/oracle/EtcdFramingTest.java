@@ -3,7 +3,9 @@ package turtlelab.node.oracle;
 import java.nio.file.Path;
 import turtlelab.join.base.Thorough;
 
-/** A real etcd frames its answers as {@link HttpFramingTest} expects of a node. */
+/**
+ * Tests that real etcd frames its responses as {@link HttpFramingTest} expects of a node.
+ */
 class EtcdFramingTest extends HttpFramingTest {
     @Override
     Server start(Path folder) throws Exception {

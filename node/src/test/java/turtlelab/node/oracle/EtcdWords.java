@@ -13,7 +13,9 @@ import io.etcd.jetcd.api.ElectionOuterClass;
 import io.etcd.jetcd.api.JetcdProto;
 import java.util.List;
 
-/** The messages of etcd 3.4: those of jetcd's library, and the fields it does not know. */
+/**
+ * The protobuf descriptors of etcd 3.4: jetcd's, plus the fields that it lacks.
+ */
 final class EtcdWords {
     private static final List<FileDescriptor> FILES =
             List.of(

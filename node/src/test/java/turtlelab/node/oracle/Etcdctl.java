@@ -10,13 +10,17 @@ import java.util.regex.Pattern;
 public record Etcdctl(String url) {
     private static final int SECONDS = 60;
 
-    /** Its own two and five seconds are too few where many tests share a machine. */
+    /**
+ * The default timeouts of two and five seconds are too short on a loaded machine.
+ */
     private static final List<String> PATIENCE =
             List.of("--dial-timeout=20s", "--command-timeout=20s");
 
     private static final Pattern WORD = Pattern.compile("'([^']*)'|(\\S+)");
 
-    /** What it printed, errors too, and how it ended where that is not 0. */
+    /**
+ * Returns stdout, stderr and any non-zero exit code.
+ */
     public String run(String words, String input) throws Exception {
         var command = new ArrayList<>(List.of("etcdctl", "--endpoints", url));
         command.addAll(PATIENCE);
@@ -39,7 +43,9 @@ public record Etcdctl(String url) {
         return process.exitValue() == 0 ? printed : printed + "\nexit " + process.exitValue();
     }
 
-    /** The client library's own log lines, in JSON, tell times and addresses. */
+    /**
+ * Removes the client library's JSON log lines, which contain times and addresses.
+ */
     private static String withoutLog(String output) {
         return output.lines()
                 .filter(line -> !line.startsWith("{\"level\":"))

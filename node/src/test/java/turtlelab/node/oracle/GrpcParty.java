@@ -16,7 +16,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Speaks gRPC in protobuf's text form. */
+/**
+ * A gRPC client that uses protobuf's text format.
+ */
 public final class GrpcParty implements AutoCloseable {
     private static final int SECONDS = 20;
     private static final int LARGEST_ANSWER = 16 << 20;
@@ -31,7 +33,9 @@ public final class GrpcParty implements AutoCloseable {
                         .build();
     }
 
-    /** One question, one answer or several; what it ended with where that is not OK. */
+    /**
+ * Sends one request; returns the responses and any status other than OK.
+ */
     public String unary(String call, String request) throws Exception {
         var open = open(call, new Metadata());
         open.send(request);
@@ -49,7 +53,9 @@ public final class GrpcParty implements AutoCloseable {
         channel.shutdownNow().awaitTermination(SECONDS, TimeUnit.SECONDS);
     }
 
-    /** A call under way. Its answers are lines; the last one tells how it ended. */
+    /**
+ * An open call. Its responses are lines; the last one is the status.
+ */
     public static final class Open implements Line {
         private final MethodDescriptor method;
         private final ClientCall<Message, Message> call;

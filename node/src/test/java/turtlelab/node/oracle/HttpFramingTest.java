@@ -14,7 +14,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The bytes around an answer over HTTP/1, which lenient clients never show. */
+/**
+ * Tests the framing of HTTP/1 responses, which lenient clients hide.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpFramingTest {
     private static final int PATIENCE_MILLIS = 10_000;
@@ -50,7 +52,7 @@ class HttpFramingTest {
                 http.send("POST", "/v3/kv/put", "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}");
                 var chunk = chunk(stream);
                 assertThat(chunk.strip()).as("one chunk").contains(value).endsWith("}]}}");
-                if (!chunk.endsWith("\n")) { // etcd sends that of a large event by itself
+                if (!chunk.endsWith("\n")) { // etcd sends the chunk end of a large event separately
                     assertThat(chunk(stream)).isEqualTo("\n");
                 }
             }
@@ -123,7 +125,9 @@ class HttpFramingTest {
         }
     }
 
-    /** Not as the first request of a connection: etcd would hang up. */
+    /**
+ * Not as the first request of a connection: etcd would close it.
+ */
     @Test
     void aLongPathIsRedirectedToItsCleanForm() throws Exception {
         var name = "a".repeat(30_000);

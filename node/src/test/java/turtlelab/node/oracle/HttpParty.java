@@ -16,7 +16,9 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Speaks JSON to the gateway, and plain HTTP to the rest of the client port. */
+/**
+ * An HTTP client for the JSON gateway and the rest of the client port.
+ */
 final class HttpParty implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
@@ -99,7 +101,7 @@ final class HttpParty implements AutoCloseable {
             try (var open = body) {
                 lines.clear();
             } catch (IOException _) {
-                lines.clear(); // It was gone before.
+                lines.clear(); // Already closed.
             }
         }
     }

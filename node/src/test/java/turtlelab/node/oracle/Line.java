@@ -2,14 +2,22 @@ package turtlelab.node.oracle;
 
 import org.jspecify.annotations.Nullable;
 
-/** An open stream to a server: requests go in, answers come out in lines. */
+/**
+ * An open stream to a server that takes requests and yields responses as lines.
+ */
 public interface Line {
-    /** One more request. */
+    /**
+ * Sends a request.
+ */
     void send(String request) throws Exception;
 
-    /** The next answer, or null when none comes in time. */
+    /**
+ * The next response, or null on timeout.
+ */
     @Nullable String next(long millis) throws InterruptedException;
 
-    /** Ends it from our side. */
+    /**
+ * Cancels the stream.
+ */
     void cancel();
 }

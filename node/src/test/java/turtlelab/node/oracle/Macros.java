@@ -9,8 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * What would make a script unreadable: {@code {{base64 TEXT}}}, and {@code {{N times TEXT}}}, where
- * {@code %d} in the text counts from 0.
+ * The macros that keep scripts readable: {@code {{base64 TEXT}}}, and {@code {{N times TEXT}}}, where {@code %d} in the text counts from 0.
  */
 final class Macros {
     private static final Pattern BASE64 = Pattern.compile("\\{\\{base64 (.*?)}}");

@@ -6,7 +6,9 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** Hides in an answer what no two runs share. */
+/**
+ * A filter that masks the parts of a response that vary between runs.
+ */
 final class Mask {
     private static final int LONGEST = 3000;
     private static final int SHOWN = 100;
@@ -19,7 +21,7 @@ final class Mask {
 
     private static final List<Rule> RULES =
             List.of(
-                    // Who and when, in each of the three forms.
+                    // Values that identify the member or the moment, in all three formats.
                     Rule.of("(cluster_id\"?: ?\"?)14841639068965178418", "$1<cluster>"),
                     Rule.of("(member_id\"?: ?\"?)10276657743932975437", "$1<member>"),
                     Rule.of("(raft_?(?:term|Term|Index|AppliedIndex)\"?: ?\"?)\\d+", "$1<raft>"),
@@ -30,16 +32,18 @@ final class Mask {
                     Rule.of("(\"?hash\"?: ?)\\d+", "$1<hash>"),
                     Rule.of("(\\b(?:ID|lease): )(?!10276657743932975437)\\d{15,20}", "$1<new>"),
                     Rule.of("(\"turtled\":\")[^\"]+", "$1<version>"),
-                    // What is left of a lease.
+                    // The remaining TTL of a lease.
                     Rule.of("(TTL: )\\d+( grantedTTL)", "$1<left>$2"),
                     Rule.of("(\"TTL\":\")\\d+(\",\"grantedTTL\")", "$1<left>$2"),
                     Rule.of("remaining\\(\\d+s\\)", "remaining(<left>)"),
                     Rule.of("took = \\S+", "took = <time>"),
-                    // Where it listens.
+                    // Listen addresses.
                     Rule.of("http://127\\.6\\.\\d\\.\\d+:\\d+", "<url>"),
                     Rule.of("127\\.6\\.\\d\\.\\d+:\\d+", "<address>"));
 
-    /** Members stand in the order of their identities, of which new ones are random. */
+    /**
+ * Members are sorted by ID, and new IDs are random.
+ */
     private static final Pattern MEMBERS = Pattern.compile("(?:members \\{ [^}]*} )+");
 
     private Mask() {}

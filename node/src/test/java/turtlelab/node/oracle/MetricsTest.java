@@ -41,7 +41,9 @@ class MetricsTest {
             GET /v2/keys/none?quorum=true
             """;
 
-    /** What etcd counts of them. */
+    /**
+ * etcd's counter values after these operations.
+ */
     private static final String COUNTED =
             """
             etcd_http_failed_total{code="404",method="GET"} 1
@@ -76,7 +78,7 @@ class MetricsTest {
         try (var etcd = RealEtcd.start(folder);
                 var speaker = new Speaker(etcd);
                 var http = new HttpParty(etcd.url())) {
-            // Some figures appear with the first request.
+            // Some metrics appear only after the first request.
             assertThat(countsOfOperations(speaker, http)).isEqualTo(COUNTED);
             var all = new TreeSet<>(listed(false));
             all.addAll(listed(true));

@@ -8,21 +8,25 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * A conversation: blocks of a request, a line of dashes, and the answer as a real etcd gave it.
- * Where we answer otherwise on purpose, our answer follows behind {@code ---- turtled: REASON}; the
- * reason is the beginning of a cell in {@code docs/differences-from-etcd.md}.
+ * A recorded session: blocks of a request, a line of dashes, and real etcd's response. A deliberately different response of ours follows {@code ---- turtled: REASON}; the reason is the beginning of a cell in {@code docs/differences-from-etcd.md}.
  */
 record Script(List<Block> blocks) {
     private static final String DASHES = "----";
     private static final String OURS = "---- turtled: ";
 
-    /** What etcd would not survive is not asked of it. */
+    /**
+ * Marks a request that would crash etcd and is not sent to it.
+ */
     private static final String ENDS = "(the process ends)";
 
-    /** Where we answer otherwise. */
+    /**
+ * A deliberate difference from etcd.
+ */
     record Difference(String reason, String answer) {}
 
-    /** One request with the answer that is expected. */
+    /**
+ * One request and its expected response.
+ */
     record Block(List<String> request, String etcds, Optional<Difference> difference) {
         String expected(boolean ofEtcd) {
             return ofEtcd ? etcds : difference.map(Difference::answer).orElse(etcds);
@@ -33,7 +37,9 @@ record Script(List<Block> blocks) {
         }
     }
 
-    /** Who answers: the request's lines, and the answer in lines. */
+    /**
+ * A server under test: takes a request's lines and returns the response.
+ */
     interface Party {
         String answer(List<String> request) throws Exception;
     }
@@ -65,7 +71,9 @@ record Script(List<Block> blocks) {
                 lines.subList(0, dashes), etcds, Optional.of(new Difference(reason, answer)));
     }
 
-    /** What a party really answers, block by block. */
+    /**
+ * The actual responses, block by block.
+ */
     List<String> play(Party party, boolean isEtcd) throws Exception {
         var played = new ArrayList<String>();
         for (var block : blocks) {
@@ -88,10 +96,9 @@ record Script(List<Block> blocks) {
     }
 
     /**
-     * The text of a script with new answers of etcd.
-     *
-     * @param text the script as it is, with its comments
-     */
+ * Rewrites a script with etcd's new responses.
+ * @param text the current script, with its comments
+ */
     static String recorded(String text, List<String> answers) {
         var next = answers.iterator();
         return Arrays.stream(text.strip().split("\n\n+", -1))

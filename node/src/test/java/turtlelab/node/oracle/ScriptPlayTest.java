@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** A script must notice an answer that is another one: else it shows nothing. */
+/**
+ * Tests that a script detects a response that differs.
+ */
 class ScriptPlayTest {
     private static final String TEXT =
             """
@@ -31,7 +33,9 @@ class ScriptPlayTest {
 
     private final Script script = Script.parse(TEXT);
 
-    /** Answers in turn, and notes what it was asked. */
+    /**
+ * A fake that returns canned responses and records the requests.
+ */
     private record Party(List<String> answers, List<String> asked) implements Script.Party {
         static Party saying(String... answers) {
             return new Party(new ArrayList<>(List.of(answers)), new ArrayList<>());

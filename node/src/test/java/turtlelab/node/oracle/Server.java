@@ -2,7 +2,9 @@ package turtlelab.node.oracle;
 
 import java.net.InetSocketAddress;
 
-/** A fresh member that leads itself, with the identities of {@code http://localhost:2380}. */
+/**
+ * A new single-member cluster with the IDs derived from {@code http://localhost:2380}.
+ */
 public interface Server extends AutoCloseable {
     InetSocketAddress address();
 

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Says the lines of a script to one server, in the language that the first word names:
+ * A runner that sends a script's lines to one server. The first word selects the protocol:
  *
  * <pre>
- * grpc KV/Range key: "a"                    one question over gRPC
+ * grpc KV/Range key: "a"                    one request over gRPC
  * POST /v3/kv/range {"key":"{{base64 a}}"}  one over HTTP; | lines are its body too; the path may
  *                                           end with a header, [Grpc-Timeout=1S]
  * etcdctl get a                             one by etcdctl; | lines are what it reads
  * open w Watch/Watch                        a stream called w; or: open w /v3/watch JSON
- * talk w                                    goes on with it: &gt; REQUEST says, &lt; N hears N
- *                                           answers, &lt;~ N hears N in whatever order
+ * talk w                                    goes on with it: &gt; REQUEST sends, &lt; N reads N
+ *                                           answers, &lt;~ N reads N in whatever order
  * close w                                   ends it
  * </pre>
  */

@@ -15,9 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.join.base.Thorough;
 
 /**
- * The same conversations with a whole node and with a real etcd, over gRPC, the JSON gateway and
- * etcdctl. The scripts hold etcd's answers; {@code -Dv3.record=true} writes them anew from the etcd
- * installed here: look at the difference before you commit it.
+ * Runs the same scripts against a node and real etcd, over gRPC, the JSON gateway and etcdctl. The scripts hold etcd's responses; {@code -Dv3.record=true} records them again from the installed etcd. Review the diff before you commit it.
  */
 class V3ScriptTest {
     private static final List<String> SCRIPTS =

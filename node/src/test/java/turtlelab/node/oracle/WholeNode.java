@@ -48,7 +48,9 @@ public final class WholeNode implements Server {
         return new InetSocketAddress(HOST, 2379);
     }
 
-    /** The last of what a fresh node does on its own. */
+    /**
+ * Waits for the cluster version, the last step of a new node's startup.
+ */
     private void awaitVersion() throws Exception {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(START_SECONDS);
         while (!node.replica().state().clusterVersion().equals("3.4.0")) {

@@ -1,4 +1,6 @@
-/** The same conversation with a real etcd and with a whole node of ours, side by side. */
+/**
+ * Differential tests: the same requests against real etcd and a turtled node.
+ */
 @NullMarked
 package turtlelab.node.oracle;
 

@@ -55,7 +55,7 @@ final class FrameDecoderTest {
     void anotherBeginningIsNoMembersStream() {
         var stream = new EmbeddedChannel(FrameDecoder.ofAcceptor());
         assertThatThrownBy(() -> stream.writeInbound(Unpooled.copyInt(1, 2, 3)))
-                .hasMessageContaining("not a member's stream");
+                .hasMessageContaining("not a peer stream");
     }
 
     private static ByteBuf frame(String text) {

@@ -24,7 +24,9 @@ import turtlelab.node.consensus.Peer;
 import turtlelab.node.replica.HandTime;
 import turtlelab.node.tls.PortTls;
 
-/** By what a caller knows that the other side is alive, and what it says when it is not. */
+/**
+ * Tests how a link detects that its peer is alive, and what it reports when it is not.
+ */
 final class LifeSignsTest {
     private static final MemberId SELF = new MemberId(1);
     private static final MemberId OTHER = new MemberId(2);
@@ -60,7 +62,7 @@ final class LifeSignsTest {
                 network.send(OTHER, new Message.ForwardedCommands(SELF, OTHER, 1, 1, much));
                 time.pass(Duration.ofSeconds(6));
                 eventually(() -> network.activeFor(OTHER).isEmpty());
-                assertThat(network.statuses().getFirst().problem()).isEqualTo("no answer for 5 s");
+                assertThat(network.statuses().getFirst().problem()).isEqualTo("no response for 5 s");
             }
         }
     }

@@ -10,7 +10,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One thread for sockets and decisions. */
+/**
+ * Tests that the sockets and the engine share one thread.
+ */
 class PeerLoopTest {
     private static final long LONG = Duration.ofSeconds(30).toNanos();
 

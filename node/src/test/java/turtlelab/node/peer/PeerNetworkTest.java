@@ -80,7 +80,7 @@ final class PeerNetworkTest {
         try (var a = TestPort.open(1, 1);
                 var b = TestPort.open(1, 2)) {
             know(a, new Peer(new MemberId(5), b.asPeer().peerUrls(), false));
-            eventually(() -> problem(a).equals("it is member 2 there"));
+            eventually(() -> problem(a).equals("member ID mismatch: found 2 at that URL"));
         }
     }
 
@@ -144,7 +144,7 @@ final class PeerNetworkTest {
             out.write(head);
             out.write(bytes);
         } catch (java.net.SocketException _) {
-            // It was shut in our face, as it should be.
+            // The server closed the connection, as expected.
         }
     }
 

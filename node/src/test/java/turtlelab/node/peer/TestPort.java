@@ -21,7 +21,9 @@ import turtlelab.node.consensus.Peer;
 import turtlelab.node.tls.Line;
 import turtlelab.node.tls.PortTls;
 
-/** A member with a port of its own on loopback that notes what it hears. */
+/**
+ * A member with its own loopback peer port that records what it receives.
+ */
 final class TestPort implements PeerListener, AutoCloseable {
     final BlockingQueue<Message> heard = new LinkedBlockingQueue<>();
     final BlockingQueue<String> notices = new LinkedBlockingQueue<>();

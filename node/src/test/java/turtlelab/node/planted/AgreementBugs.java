@@ -8,7 +8,9 @@ import static turtlelab.node.sim.check.Violation.Promise.VOTERS_ONLY;
 
 import java.util.List;
 
-/** Bugs that let members disagree, or elect a leader without need. */
+/**
+ * Mutations that make members disagree or cause needless elections.
+ */
 final class AgreementBugs {
     static final List<PlantedBug> ALL =
             List.of(

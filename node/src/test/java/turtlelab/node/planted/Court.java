@@ -10,15 +10,16 @@ import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
 
-/** Lets a judge look at a node. */
+/**
+ * A runner of a detecting test against a possibly mutated node.
+ */
 final class Court {
     private Court() {}
 
     /**
-     * What the judge objects to; nothing when it finds the node in order.
-     *
-     * @param folder the classes in which this node differs from the usual one
-     */
+ * Returns the test's failures; empty if it passes.
+ * @param folder the mutated classes
+ */
     static List<Throwable> hear(Judge judge, Path folder) throws ClassNotFoundException {
         var request =
                 LauncherDiscoveryRequestBuilder.request()

@@ -4,39 +4,46 @@ import java.util.List;
 import turtlelab.node.sim.check.Violation.Promise;
 
 /**
- * Who notices a bug: a test method.
- *
- * @param method below {@code turtlelab.node}, as in {@code lease.LessorTest#whatHasRunOut}
- * @param verdicts one of these must be in what it says; none when any assertion will do
+ * The test method that must detect a mutation.
+ * @param method relative to {@code turtlelab.node}, as {@code package.Class#method}
+ * @param verdicts the failure message must contain one of these; empty if any assertion will do
  */
 record Judge(String method, List<String> verdicts) {
-    private static final String TRIAL = "sim.bugs.Trial#";
+    private static final String TRIAL = "sim.bugs.MutantSimulation#";
 
     static Judge test(String method) {
         return new Judge(method, List.of());
     }
 
-    /** A conversation of cores that is known by its first words. */
+    /**
+ * A scripted Raft test, identified by its first words.
+ */
     static Judge script(String firstWords) {
-        return new Judge("consensus.raft.ScriptTest#conversations", List.of(firstWords));
+        return new Judge("consensus.raft.RaftInteractionTest#interactions", List.of(firstWords));
     }
 
-    /** The simulator, of a promise that the bug breaks. */
+    /**
+ * The simulator, which must report one of these violations.
+ */
     static Judge simulator(Promise... broken) {
-        return new Judge(TRIAL + "promisesAreKept", names(broken));
+        return new Judge(TRIAL + "invariantsHold", names(broken));
     }
 
-    /** The simulator, with most faults where the leader is. */
+    /**
+ * The simulator, with most faults aimed at the leader.
+ */
     static Judge simulatorOfFallingLeaders(Promise... broken) {
-        return new Judge(TRIAL + "promisesAreKeptThoughLeadersFall", names(broken));
+        return new Judge(TRIAL + "invariantsHoldUnderLeaderFaults", names(broken));
     }
 
     /** The simulator of whole members, whose state is on a disk. */
     static Judge wholeMembers(Promise... broken) {
-        return new Judge(TRIAL + "promisesAreKeptByWholeMembers", names(broken));
+        return new Judge(TRIAL + "invariantsHoldForFullMembers", names(broken));
     }
 
-    /** Whether it looks for a minute at a node without bugs, which SimulationTest does already. */
+    /**
+ * Whether it runs for a minute on an unmutated node, which SimulationTest already covers.
+ */
     boolean isPatient() {
         return method.startsWith(TRIAL);
     }

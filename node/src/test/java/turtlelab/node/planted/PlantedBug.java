@@ -6,16 +6,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A bug in one place of the production's source, and who must convict it.
- *
- * @param name what the broken node does, in a few words
+ * A mutation of one place in the production source, and the test that must detect it.
+ * @param name a short description of the bug
  * @param file below {@code src/main/java/turtlelab/node}
- * @param words that are in the file exactly once, however they are broken into lines
- * @param instead what stands there when the bug is planted
+ * @param words source text that occurs exactly once, ignoring line breaks
+ * @param instead the text that replaces it
  */
 record PlantedBug(String name, String file, String words, String instead, Judge judge) {
 
-    /** The source with the bug in it. */
+    /**
+ * Returns the mutated source.
+ */
     String plantedIn(String source) {
         var place = pattern().matcher(source);
         var found = place.results().count();

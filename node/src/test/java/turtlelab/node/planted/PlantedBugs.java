@@ -3,7 +3,9 @@ package turtlelab.node.planted;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All that are planted. */
+/**
+ * The list of all mutations.
+ */
 final class PlantedBugs {
     static final List<PlantedBug> ALL =
             Stream.of(AgreementBugs.ALL, StateBugs.ALL, ServiceBugs.ALL)

@@ -15,7 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.join.base.Thorough;
 
-/** Each planted bug is noticed by the test that is there for it, which is green without the bug. */
+/**
+ * Tests that each mutation is detected by its test, which passes without the mutation.
+ */
 class PlantedBugsTest {
     private static final Workshop WORKSHOP = new Workshop();
     private static final Set<String> FAIR = new HashSet<>();

@@ -6,8 +6,7 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The node and its tests once more, beside those that run: classes from a folder stand in front of
- * the usual ones. Everything that is not the node's is shared.
+ * A class loader for a second copy of the node and its tests, in which the classes of a folder take precedence. All other packages are shared.
  */
 final class PlantedNode extends ClassLoader {
     static final String PACKAGE = "turtlelab.node.";

@@ -2,7 +2,9 @@ package turtlelab.node.planted;
 
 import java.util.List;
 
-/** Bugs that clients would meet, and members that wait for an image. */
+/**
+ * Mutations that affect clients, or members that wait for a snapshot.
+ */
 final class ServiceBugs {
     static final List<PlantedBug> ALL =
             List.of(

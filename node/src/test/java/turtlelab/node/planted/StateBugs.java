@@ -5,7 +5,9 @@ import static turtlelab.node.sim.check.Violation.Promise.NODE_STOPPED;
 
 import java.util.List;
 
-/** Bugs that let a member's data differ, or keep it from starting again. */
+/**
+ * Mutations that make a member's data diverge or prevent its restart.
+ */
 final class StateBugs {
     static final List<PlantedBug> ALL =
             List.of(

@@ -10,7 +10,9 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.StandardLocation;
 import javax.tools.ToolProvider;
 
-/** Compiles single files of the node with a bug in them. */
+/**
+ * A compiler for single mutated source files of the node.
+ */
 final class Workshop implements AutoCloseable {
     private static final List<String> OPTIONS =
             List.of(
@@ -24,7 +26,9 @@ final class Workshop implements AutoCloseable {
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     private final StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null);
 
-    /** Writes the classes of the broken file below a folder, which must be empty. */
+    /**
+ * Writes the classes of the mutated file to a folder, which must be empty.
+ */
     void make(PlantedBug bug, Path folder) throws IOException {
         var source = sourceOf(bug);
         var broken = folder.resolve(source.getFileName());

@@ -1,4 +1,6 @@
-/** Bugs planted in the node's own source, each of which a named test must notice. */
+/**
+ * Mutation tests: bugs inserted into the node's source, each of which a named test must detect.
+ */
 @NullMarked
 package turtlelab.node.planted;
 

@@ -25,10 +25,7 @@ import turtlelab.node.pressure.load.Watchers;
 import turtlelab.node.pressure.load.Writers;
 
 /**
- * Whatever many clients send at once, a node serves it or says why not; it never ends, and killed
- * in the middle it starts again with all that was acknowledged. Real processes. Cells with {@code
- * x} are played for a moment, the first of them always; {@code -Dheap.table=60} plays all, for so
- * many seconds each.
+ * Tests real processes under overload: a node serves each request or rejects it with a reason, never exits, and after a kill restarts with every acknowledged write. Cells marked {@code x} run briefly, the first of them always; {@code -Dheap.table=60} runs all cells for that many seconds each.
  */
 final class HeapTableTest {
     private static final String TABLE =

@@ -30,13 +30,15 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
 
-/** Many large answers at once, to clients that do not take them: two of them have room together. */
+/**
+ * Tests many large concurrent responses to clients that do not read. The memory budget fits two.
+ */
 class ManyAnswersTest {
     private static final int LARGE = 100_000;
     private static final int ROOM = 250_000;
     private static final int WINDOW = 64 * 1024;
     private static final String CROWDED =
-            "etcdserver: too many large answers are under way; ask again later (a write is done)";
+            "etcdserver: too many large responses in flight; retry later (writes were applied)";
 
     private TestPort port;
     private ManagedChannel channel;
@@ -97,12 +99,14 @@ class ManyAnswersTest {
         first.cancel();
         assertThat(third.get(20, TimeUnit.SECONDS).getKvs(0).getValue().size()).isEqualTo(LARGE);
         second.cancel();
-        for (int i = 0; i < 5; i++) { // What was sent holds nothing.
+        for (int i = 0; i < 5; i++) { // A sent response holds no memory.
             assertThat(read(range("k")).get(20, TimeUnit.SECONDS).getKvsCount()).isOne();
         }
     }
 
-    /** An answer that fills half of the room, since its client does not take it. */
+    /**
+ * A response that holds half of the budget, since its client does not read it.
+ */
     private Untaken<?> untaken() throws InterruptedException {
         var call = new Untaken<>(KVGrpc.getRangeMethod(), range("k"));
         assertThat(call.awaitHeaders()).isTrue();
@@ -128,7 +132,7 @@ class ManyAnswersTest {
         put("k");
         put("less", "v".repeat(LARGE / 2));
         for (int i = 0; i < 5; i++) {
-            assertThat(posted("{\"key\":\"aw==\"}")).startsWith("429").contains("does not fit");
+            assertThat(posted("{\"key\":\"aw==\"}")).startsWith("429").contains("response too large");
             assertThat(posted("{\"key\":\"bGVzcw==\"}")).startsWith("200").contains("dnZ2");
         }
         var streamed = read(range("k")).get();
@@ -180,7 +184,9 @@ class ManyAnswersTest {
         return ByteString.copyFromUtf8(text);
     }
 
-    /** A call over a connection of its own, whose answer its client does not take. */
+    /**
+ * A call on its own connection whose response the client does not read.
+ */
     private final class Untaken<A> {
         private final CompletableFuture<Boolean> begun = new CompletableFuture<>();
         private final CompletableFuture<Status> ended = new CompletableFuture<>();
@@ -208,7 +214,9 @@ class ManyAnswersTest {
             this.call = started;
         }
 
-        /** Whether there is an answer, not a refusal. */
+        /**
+ * Whether the call got a response rather than an error.
+ */
         boolean awaitHeaders() {
             return begun.orTimeout(20, TimeUnit.SECONDS).join();
         }

@@ -29,8 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.oracle.WholeNode;
 
 /**
- * Very many leases over gRPC at one whole node. {@code -Dleases=100000} is the size that is
- * promised; it prints what a lease costs.
+ * Tests very many leases on one node over gRPC, and prints the cost per lease. {@code -Dleases=100000} is the documented scale.
  */
 final class ManyLeasesTest {
     private static final int LEASES = Integer.getInteger("leases", 5_000);
@@ -38,7 +37,9 @@ final class ManyLeasesTest {
     private static final int AT_ONCE = 256;
     private static final int PATIENCE_SECONDS = 60;
 
-    /** More than one lease may cost of the heap: about 870 bytes were seen. */
+    /**
+ * The heap limit per lease; about 870 bytes were measured.
+ */
     private static final int MOST_BYTES = 2_000;
 
     private static final int SPARE_BYTES = 16 << 20;
@@ -84,7 +85,9 @@ final class ManyLeasesTest {
         assertThat(each * LEASES).isLessThan((long) MOST_BYTES * LEASES + SPARE_BYTES);
     }
 
-    /** What is due at the same time goes at a thousand a second, and writes go on in between. */
+    /**
+ * Leases that are due together expire at a thousand a second, while writes continue.
+ */
     @Test
     void manyLeasesThatEndTogetherHinderNobody() throws Exception {
         double before = expired();

@@ -27,7 +27,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.TestPort;
 
-/** Many large requests at once, of which two have room together. */
+/**
+ * Tests many large concurrent requests. The memory budget fits two.
+ */
 class ManyRequestsTest {
     private static final int LARGE = 100_000;
     private static final int ROOM = 250_000;
@@ -97,7 +99,9 @@ class ManyRequestsTest {
         assertThat(last.get(20, TimeUnit.SECONDS).getHeader().getRevision()).isPositive();
     }
 
-    /** A call with a large request that has arrived and goes on; it ends when that is completed. */
+    /**
+ * An open call that holds a large request until the returned future is completed.
+ */
     private CompletableFuture<Void> held() throws Exception {
         var created = new CompletableFuture<WatchResponse>();
         var end = new CompletableFuture<Void>();

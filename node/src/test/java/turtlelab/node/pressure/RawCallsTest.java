@@ -29,7 +29,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.http.TestPort;
 
-/** Messages that no client's library makes. */
+/**
+ * Tests messages that no client library would send.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RawCallsTest {
     /** No field has number 0. */

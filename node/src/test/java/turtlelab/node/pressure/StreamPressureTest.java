@@ -48,7 +48,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.oracle.WholeNode;
 
-/** Streams over gRPC to a whole node, by clients that ask for much or take little. */
+/**
+ * Tests gRPC streams whose clients request a lot or read slowly.
+ */
 final class StreamPressureTest {
     private static final ByteString KEY = ByteString.copyFromUtf8("k");
     private static final HttpClient HTTP =
@@ -138,7 +140,7 @@ final class StreamPressureTest {
             for (long next = from + 1; next <= from + 200; next++) {
                 next = reader.heard(next);
             }
-            // Of ten megabytes the node holds what was on its way and a mebibyte of what waits.
+            // Of ten megabytes the node holds those in flight and one queued mebibyte.
             assertThat(figure("etcd_debugging_mvcc_pending_events_total"))
                     .isBetween(1.0, 2.0 * MEBI / 50_000);
         } finally {
@@ -334,7 +336,9 @@ final class StreamPressureTest {
         }
     }
 
-    /** A call whose answers come only as far as they are taken. */
+    /**
+ * A call that receives responses only on demand.
+ */
     private static final class Stream<Q, A> extends ClientCall.Listener<A> {
         private final LinkedBlockingQueue<A> answers = new LinkedBlockingQueue<>();
         private final ClientCall<Q, A> call;
@@ -369,7 +373,9 @@ final class StreamPressureTest {
             }
         }
 
-        /** The last revision of the next answer, which has to begin with this one. */
+        /**
+ * The last revision of the next response, which must start at the given one.
+ */
         long heard(long revision) throws InterruptedException {
             var events = ((WatchResponse) next()).getEventsList();
             assertThat(events.getFirst().getKv().getModRevision()).isEqualTo(revision);

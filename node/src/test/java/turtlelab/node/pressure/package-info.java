@@ -1,4 +1,6 @@
-/** Clients that ask a whole node for much, or take little from it. */
+/**
+ * Stress tests with clients that request a lot or read slowly.
+ */
 @NullMarked
 package turtlelab.node.pressure;
 

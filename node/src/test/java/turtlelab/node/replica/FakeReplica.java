@@ -34,9 +34,7 @@ import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
 /**
- * A replica without agreement, for tests of what stands above: one member that leads itself and
- * applies at once to a real state in memory. {@link #loseLeader} makes it answer as a node without
- * a leader.
+ * A fake replica without consensus, for testing the upper layers: a single leader that applies commands at once to a real in-memory state. {@link #loseLeader} makes it behave like a node without a leader.
  */
 public final class FakeReplica implements Replica {
     public static final MemberId SELF = MemberId.ofHex("8e9e05c52164694d");
@@ -87,32 +85,44 @@ public final class FakeReplica implements Replica {
         transferRefusal = Optional.of(reason);
     }
 
-    /** From now on nobody knows what becomes of a command. */
+    /**
+ * From now on the outcome of every command is unknown.
+ */
     public synchronized void fallSilent(Outcome.Reason reason) {
         silence = Optional.of(reason);
     }
 
-    /** From now on another member leads; what this one is asked it still does. */
+    /**
+ * From now on another member leads; requests are still served.
+ */
     public synchronized void follow(MemberId other) {
         leader = other;
     }
 
-    /** From now on this member calls itself a learner; what it is asked it still does. */
+    /**
+ * From now on this member reports that it is a learner; requests are still served.
+ */
     public synchronized void becomeLearner() {
         learner = true;
     }
 
-    /** Says whether a follower answers heartbeats from now on. */
+    /**
+ * Sets whether a follower responds to heartbeats.
+ */
     public synchronized void hear(MemberId follower, boolean answers) {
         progress.put(follower, new Status.PeerProgress(index, answers, false));
     }
 
-    /** So many membership changes find another one under way. */
+    /**
+ * Rejects this many membership changes because another is in progress.
+ */
     public synchronized void refuseChanges(int times) {
         changesUnderWay = times;
     }
 
-    /** No read gets its point from now on. */
+    /**
+ * From now on no ReadIndex request completes.
+ */
     public synchronized void holdReads() {
         holdsReads = true;
     }
@@ -210,7 +220,9 @@ public final class FakeReplica implements Replica {
                 membership.isVoter(to) ? Optional.empty() : Optional.of(Refusal.BAD_TRANSFEREE));
     }
 
-    /** With hashes; its state is in memory, so there is no file to care for. */
+    /**
+ * Supports hashes; the state is in memory, so there is no file to maintain.
+ */
     @Override
     public Upkeep upkeep() {
         return new Upkeep() {

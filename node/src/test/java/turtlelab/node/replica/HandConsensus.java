@@ -13,7 +13,9 @@ import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.Role;
 import turtlelab.node.consensus.Status;
 
-/** Agreement by hand: notes what it is asked, and the test decides what becomes of it. */
+/**
+ * A fake consensus that records requests, so that the test decides their outcome.
+ */
 final class HandConsensus implements Consensus {
     final List<Proposed> proposals = new ArrayList<>();
     final List<ReadAnswer> reads = new ArrayList<>();

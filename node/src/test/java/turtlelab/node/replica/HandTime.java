@@ -5,7 +5,9 @@ import java.time.Instant;
 import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.node.base.Time;
 
-/** Both clocks, moved by hand. */
+/**
+ * A monotonic and a wall clock that the test advances.
+ */
 public final class HandTime implements Time {
     private final AtomicLong nanos = new AtomicLong();
 

@@ -122,7 +122,9 @@ class LocalReplicaTest {
         assertThat(replica.state().kv().revision()).isEqualTo(2);
     }
 
-    /** Consensus keeps the way to refuse thousands of proposals that it has forwarded. */
+    /**
+ * Consensus retains the rejection callbacks of thousands of forwarded proposals.
+ */
     @Test
     void whatIsAnsweredIsHeldByNobodyThoughItMightStillBeRefused() {
         var answer = answered();
@@ -148,7 +150,7 @@ class LocalReplicaTest {
     @Test
     void aProposalRefusedForWantOfALeaderIsMadeAgain() {
         var answer = replica.execute(put("a"));
-        eventually(() -> consensus.proposed() == 1); // by whoever was first, the timer or we
+        eventually(() -> consensus.proposed() == 1); // by the timer or this thread
         consensus.proposal(0).refused().accept(Refusal.NO_LEADER);
         eventually(() -> consensus.proposed() == 2);
         assertThat(consensus.proposal(1).data()).isEqualTo(consensus.proposal(0).data());
@@ -261,7 +263,9 @@ class LocalReplicaTest {
         assertThat(replica.state().members().list().getFirst().name()).isEqualTo("one");
     }
 
-    /** The log gives a restarted member what it proposed in its life before. */
+    /**
+ * A restarted member replays entries that it proposed before the restart.
+ */
     @Test
     void anEntryOfAnEarlierLifeAnswersNobody() throws IOException {
         var _ = replica.execute(put("a"));

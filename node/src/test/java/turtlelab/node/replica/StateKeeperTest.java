@@ -14,13 +14,17 @@ import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
-/** When the state's file is written, and what becomes of the node when that fails. */
+/**
+ * Tests when the state file is written, and what happens to the node when that fails.
+ */
 class StateKeeperTest {
     private final SimulatedFolder disk = new SimulatedFolder();
     private final List<String> told = new ArrayList<>();
     private int syncs;
 
-    /** The system tells a failure once only: the next sync would succeed, and data be lost. */
+    /**
+ * The OS reports a failure only once: the next sync would succeed and data would be lost.
+ */
     @Test
     void aFailedSyncIsTheEndWhoeverAsked() throws IOException {
         var storage = Storage.open(disk.open(), "state.mv");

@@ -2,7 +2,9 @@ package turtlelab.node.replica;
 
 import turtlelab.node.consensus.FatalHandler;
 
-/** For tests in which nothing may fail: whatever does, fails its thread. */
+/**
+ * A fatal handler that throws, for tests in which nothing may fail.
+ */
 public final class ThrowingHandler implements FatalHandler {
     @Override
     public void failed(String what, Throwable cause) {

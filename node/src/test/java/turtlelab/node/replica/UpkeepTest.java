@@ -30,7 +30,9 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.storage.Storage;
 
-/** Quota and care of a member's own file, with agreement by hand. */
+/**
+ * Tests the quota and the maintenance of a member's state file, with manual consensus.
+ */
 class UpkeepTest {
     private static final MemberId SELF = new MemberId(1);
     private static final int WRITES = 20_000;
@@ -119,7 +121,9 @@ class UpkeepTest {
         assertThat(replica.state().kv().revision()).isEqualTo(1 + WRITES);
     }
 
-    /** The log has the entry, so it will be applied again: its half must not be on disk. */
+    /**
+ * The entry will be replayed from the log, so its partial effects must not be on disk.
+ */
     @Test
     void whatWasLeftHalfAppliedIsNotWritten() throws IOException {
         open(-1);

@@ -11,68 +11,92 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.sim.check.World;
 import turtlelab.node.sim.state.SimulatedState;
 
-/** What a node is besides its log and its engine, through all its runs: state on a disk. */
+/**
+ * The state machine and state disk of a simulated node; it outlives restarts.
+ */
 public interface Body {
-    /** Begins a run on what the last one left. */
+    /**
+ * Starts a run from what the previous one left on disk.
+ */
     Life begin(Birth birth) throws IOException;
 
     /**
-     * The node founds a cluster with others.
-     *
-     * @return whether it does so with a restored state, which stands for the founding entries
-     */
+ * Bootstraps a cluster.
+ * @return whether a restored state replaces the bootstrap entries
+ */
     default boolean founds(Membership founders) throws IOException {
         return false;
     }
 
-    /** The membership that no crash takes away. */
+    /**
+ * The membership that survives any crash.
+ */
     Membership remembered();
 
-    /** The process has ended; what it wrote is there. */
+    /**
+ * The process has exited; its writes survive.
+ */
     void killed();
 
-    /** What it had not synced may be gone. */
+    /**
+ * Unsynced writes may be lost.
+ */
     void lostPower(RandomGenerator how);
 
-    /** Everything is gone. */
+    /**
+ * All data is lost.
+ */
     void wiped();
 
-    /** Whether the process came to its end in the middle of something that the state did. */
+    /**
+ * Whether the process crashed during a state operation.
+ */
     default boolean ended() {
         return false;
     }
 
-    /** Whether a disk that failed, or that end, explains why the node gives up. */
+    /**
+ * Whether a disk failure or that crash explains the node's fatal error.
+ */
     default boolean diskFailed() {
         return false;
     }
 
-    /** Has something happen to the state's file soon: an end of the process, or a failure. */
+    /**
+ * Schedules a fault in the state file: a crash or an I/O error.
+ */
     default void strikeFile(RandomGenerator how) {}
 
-    /** One run of a body. */
+    /**
+ * One run of a backend.
+ */
     interface Life {
         StateMachine machine();
 
         /** The index of the last entry applied. */
         long applied();
 
-        /** From now on there is an engine. */
+        /**
+ * Attaches the engine.
+ */
         default void connect(Consensus engine) {}
 
-        /** As often as the engine ticks. */
+        /**
+ * Called on every engine tick.
+ */
         default void tick() {}
 
-        /** The engine has stopped in order, and so does the rest. */
+        /**
+ * Shuts down after the engine has stopped gracefully.
+ */
         default void close() {}
     }
 
     /**
-     * What a run gets.
-     *
-     * @param later does something after a while, if this run still goes on then
-     * @param term in which the node is
-     */
+ * The dependencies of a run.
+ * @param later schedules an action, which is dropped if the run ends first
+ * @param term the node's current term
+ */
     record Birth(
             MemberId self,
             World world,

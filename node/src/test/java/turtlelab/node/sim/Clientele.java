@@ -5,9 +5,13 @@ import java.util.SplittableRandom;
 import turtlelab.node.sim.check.Scheduler;
 import turtlelab.node.sim.check.World;
 
-/** Some clients who ask nodes for one thing after the other, and check what they are told. */
+/**
+ * A group of clients that send requests one after another and check the responses.
+ */
 public abstract class Clientele {
-    /** So long a client waits for an answer. */
+    /**
+ * How long a client waits for a response.
+ */
     protected static final long PATIENCE = 1_500 * Scheduler.MILLI;
 
     private static final int COUNT = 5;
@@ -31,7 +35,9 @@ public abstract class Clientele {
         }
     }
 
-    /** No new requests; those under way go on. */
+    /**
+ * Sends no new requests; those in flight continue.
+ */
     final void stop() {
         busy = false;
     }
@@ -48,7 +54,9 @@ public abstract class Clientele {
         }
     }
 
-    /** A client asks one of these nodes for something, and goes on {@link #again} afterwards. */
+    /**
+ * Sends a request to one of these nodes, then calls {@link #again}.
+ */
     protected abstract void ask(List<SimulatedNode> nodes);
 
     protected final void again() {
@@ -57,22 +65,30 @@ public abstract class Clientele {
         }
     }
 
-    /** Asks one thing of one node and calls back when it was answered, or nobody waits any more. */
+    /**
+ * Sends a write to a node and calls back on response or timeout.
+ */
     protected abstract void write(SimulatedNode node, Runnable then);
 
-    /** The same with a question that changes nothing. */
+    /**
+ * The same for a read.
+ */
     protected abstract void read(SimulatedNode node, Runnable then);
 
     /** A node has applied a value of the core's registers. */
     void written(SimulatedNode node, long value, long index) {}
 
-    /** Somebody was told what was true as of an index. */
+    /**
+ * Records a response that reflects the state at an index.
+ */
     protected final void answered(long index) {
         newest = Math.max(newest, index);
         answers++;
     }
 
-    /** The highest index that any answer named. */
+    /**
+ * The highest index in any response.
+ */
     protected final long newest() {
         return newest;
     }

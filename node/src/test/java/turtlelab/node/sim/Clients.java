@@ -13,9 +13,7 @@ import turtlelab.node.sim.check.World;
 import turtlelab.node.sim.state.SimulatedState;
 
 /**
- * Write unique values and read linearizably, at any node. Every answer names an index of the one
- * order that all state machines share, so linearizability is checked by comparing numbers: no
- * answer may have an index below that of an answer given before its question.
+ * Clients that write unique values and read linearizably, at any node. Every response carries a log index, so linearizability is checked by comparing numbers: no response may have a lower index than one that completed before its request.
  */
 final class Clients extends Clientele {
     private static final int KEYS = 6;
@@ -34,7 +32,9 @@ final class Clients extends Clientele {
         return acknowledged;
     }
 
-    /** A node has applied a value; whoever waits for it there has his answer. */
+    /**
+ * A node has applied a value; completes the write that waits for it there.
+ */
     @Override
     void written(SimulatedNode node, long value, long index) {
         var write = writes.get(value);
@@ -97,7 +97,9 @@ final class Clients extends Clientele {
         question.then.run();
     }
 
-    /** A refused write is in no log; to find it applied would break that promise. */
+    /**
+ * A rejected write is in no log; applying it would be a violation.
+ */
     private void gone(long value, Refusal refusal) {
         cluster.refused(value);
         var write = writes.remove(value);
@@ -115,7 +117,9 @@ final class Clients extends Clientele {
         }
     }
 
-    /** What was asked of a node, and the newest index answered to anybody before. */
+    /**
+ * A request to a node, and the highest index in any earlier response.
+ */
     private abstract static class Question {
         final SimulatedNode node;
         final int run;

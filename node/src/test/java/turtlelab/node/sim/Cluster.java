@@ -53,7 +53,9 @@ public final class Cluster {
                 usual.waitingReads());
     }
 
-    /** Voters from the beginning: each log begins with the same changes. */
+    /**
+ * Bootstraps the initial voters: each log begins with the same changes.
+ */
     public void begin(int founders) {
         var peers = IntStream.rangeClosed(1, founders).mapToObj(StateImage::voter).toList();
         for (int number = 1; number <= founders; number++) {
@@ -63,7 +65,9 @@ public final class Cluster {
         }
     }
 
-    /** A node that knows nothing but its identity. */
+    /**
+ * Adds an empty node that has only its id.
+ */
     void found(int number) {
         newNode(number).start();
     }
@@ -77,7 +81,9 @@ public final class Cluster {
         return make.pieceBytes();
     }
 
-    /** In some clusters every entry takes its time, as a deletion of very many keys does. */
+    /**
+ * In some clusters every entry is slow to apply, like a large range delete.
+ */
     int stateSlowness() {
         return stateSlowness;
     }
@@ -107,7 +113,9 @@ public final class Cluster {
         return nodes.size();
     }
 
-    /** Those that are up. */
+    /**
+ * The nodes that are up.
+ */
     public List<SimulatedNode> running() {
         return nodes.stream().filter(SimulatedNode::up).toList();
     }
@@ -125,7 +133,9 @@ public final class Cluster {
         return found;
     }
 
-    /** Whether every member that has its disk is up and remembers the newest membership. */
+    /**
+ * Whether every member that still has its disk is up and has persisted the newest membership.
+ */
     boolean lastChangeIsKnown() {
         var membership = world.ledger().membership();
         return nodes.stream()

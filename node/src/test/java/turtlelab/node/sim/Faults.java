@@ -9,7 +9,7 @@ import turtlelab.node.sim.check.Scheduler;
 import turtlelab.node.sim.check.World;
 
 /**
- * Does to the cluster what may be done to it: everything but destroying what a quorum remembers.
+ * A random fault injector. It does anything except destroy data that a quorum has persisted.
  */
 final class Faults {
     private static final long MOST_BUSY = 500 * Scheduler.MILLI;
@@ -32,7 +32,9 @@ final class Faults {
         next();
     }
 
-    /** Everything that can be mended is, in one moment. */
+    /**
+ * Heals every healable fault at once.
+ */
     void end() {
         raging = false;
         cluster.network().heal();
@@ -114,13 +116,17 @@ final class Faults {
         world.scheduler().after(soon(plan.longestDown()), node::startIfDown);
     }
 
-    /** What it has sent is long on other disks, and not on its own. */
+    /**
+ * Crashes a node whose entries have reached other disks but not its own.
+ */
     private void crashBusyDisk(SimulatedNode node) {
         slowDisk(node);
         world.scheduler().after(soon(MOST_BUSY), () -> crash(node));
     }
 
-    /** It is back before its clients and the other members have noticed. */
+    /**
+ * Restarts a node before its clients and peers notice.
+ */
     private void blink(SimulatedNode node) {
         if (node.up()) {
             node.crash(chance.nextBoolean(), chance);
@@ -161,7 +167,9 @@ final class Faults {
         }
     }
 
-    /** Two random halves; with a bridge, one node still hears both. */
+    /**
+ * Two random halves; with a bridge, one node still reaches both.
+ */
     private void halves(List<SimulatedNode> nodes, boolean bridge) {
         var left = new boolean[nodes.size()];
         for (int i = 0; i < left.length; i++) {
@@ -177,7 +185,9 @@ final class Faults {
         }
     }
 
-    /** Everybody hears only the neighbours. */
+    /**
+ * Each node reaches only its neighbours.
+ */
     private void ring(List<SimulatedNode> nodes) {
         var count = nodes.size();
         for (int i = 0; i < count; i++) {
@@ -196,7 +206,9 @@ final class Faults {
         }
     }
 
-    /** A node that is deaf, or dumb, to all others or to one. */
+    /**
+ * A node cannot receive from, or send to, one or all of the others.
+ */
     private void cutOneWay() {
         var node = chance.nextBoolean() ? any() : cluster.leaderOr(any());
         var deaf = chance.nextBoolean();
@@ -246,7 +258,9 @@ final class Faults {
         world.scheduler().after(soon(plan.longestPause()), () -> node.setDiskSlowness(1));
     }
 
-    /** Committed entries wait for their turn. */
+    /**
+ * Delays the apply of committed entries.
+ */
     private void slowState(SimulatedNode node) {
         node.setStateSlowness(chance.nextInt(1, 500));
         world.evidence().count(Fact.SLOW_STATES);

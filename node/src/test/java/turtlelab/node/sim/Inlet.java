@@ -10,7 +10,9 @@ import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.Status;
 import turtlelab.node.consensus.engine.Event;
 
-/** An engine as those above it see it: what they ask for reaches it a moment later. */
+/**
+ * A consensus facade that passes each call to the engine after a short delay.
+ */
 record Inlet(Consumer<Event> inbox, Supplier<Status> look) implements Consensus {
     @Override
     public void propose(Bytes command, Consumer<Refusal> refused) {

@@ -4,9 +4,13 @@ import java.util.SplittableRandom;
 import turtlelab.node.sim.check.World;
 import turtlelab.node.sim.state.Registers;
 
-/** What the nodes of a simulation are made of, and who uses them. */
+/**
+ * A factory for the backends and clients of a simulation.
+ */
 public interface Make {
-    /** Registers, which are quick and show what the core does. */
+    /**
+ * Simple registers, which are fast and exercise the Raft core.
+ */
     static Make core(NodeBugs bugs) {
         return new Make() {
             @Override
@@ -23,7 +27,9 @@ public interface Make {
 
     Body body(World world, SplittableRandom chance);
 
-    /** Bytes of a state's image that travel together: so few that it takes several. */
+    /**
+ * The snapshot chunk size; small enough that a snapshot needs several.
+ */
     default int pieceBytes() {
         return 48;
     }

@@ -14,11 +14,9 @@ import turtlelab.node.sim.state.SimulatedState;
 import turtlelab.node.sim.state.StateImage;
 
 /**
- * The rules that nodes run by, what applies entries, and the disk below their state: strict, or
- * broken in one place to prove that the simulator sees it.
- *
- * @param raft by the number of the node
- * @param startsEmptied a node whose disk was wiped starts again as if it were new
+ * The rules, applier and state disk of the nodes: correct, or with one bug that the simulator must detect.
+ * @param raft by node number
+ * @param startsEmptied a node whose disk was wiped restarts as if it were new
  */
 public record NodeBugs(
         IntFunction<RaftRules> raft,
@@ -64,12 +62,16 @@ public record NodeBugs(
         return new NodeBugs(raft, wal, platter, applying, true);
     }
 
-    /** Stands for the apply thread. */
+    /**
+ * A stand-in for the apply thread.
+ */
     public interface Applying {
         void run(List<ApplyWork.Task> tasks, Consumer<Event> done);
     }
 
-    /** Makes what applies entries in one run. */
+    /**
+ * Creates the applier of one run.
+ */
     public interface ApplyingFactory {
         Applying of(StateMachine machine, AppliedState start);
     }

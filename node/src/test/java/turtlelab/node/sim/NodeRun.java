@@ -46,7 +46,9 @@ import turtlelab.node.sim.state.SimulatedState;
 final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport {
     private static final int SEGMENT = 2 << 10;
 
-    /** So little that a start has to read most of what it applies from the disk. */
+    /**
+ * Small, so that a start has to replay most entries from disk.
+ */
     private static final int NEWEST = 80;
 
     private static final long TICK = 10 * Scheduler.MILLI;
@@ -225,10 +227,9 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     }
 
     /**
-     * Refuses what waits, finishes what was taken in, and closes.
-     *
-     * @param patient whether it waits for what is applied
-     */
+ * Rejects waiting requests, finishes accepted work, and closes.
+ * @param patient whether to wait for the apply thread
+ */
     void stop(boolean patient) throws IOException {
         engine.stop();
         new LogWork(store).run(log.dismiss(), _ -> {});
@@ -242,7 +243,9 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
         store.close();
     }
 
-    /** What the log thread was doing stops at some step, as at a loss of power in the middle. */
+    /**
+ * Interrupts the log thread's work at a random step, like a power loss.
+ */
     void leaveHalfDone(SimulatedDisk disk, SplittableRandom how) {
         var steps = new int[] {how.nextInt(4)};
         disk.setFaults(
@@ -255,11 +258,13 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
             var tasks = interrupted.isEmpty() ? log.underWay() : interrupted;
             new LogWork(store).run(tasks, _ -> {});
         } catch (PowerCut | IOException _) {
-            // nobody is left to whom it would matter
+            // the process is gone, so the result is irrelevant
         }
     }
 
-    /** The moment after which this run does nothing any more. */
+    /**
+ * Thrown to abort this run at the moment of a power loss.
+ */
     private static final class PowerCut extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
@@ -273,7 +278,9 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
         }
     }
 
-    /** What the state does may be the end of its process, or meet a disk that fails. */
+    /**
+ * A state operation may crash the process or hit a disk failure.
+ */
     private void unlessEnded(Runnable action) {
         try {
             action.run();
@@ -327,7 +334,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     public void send(MemberId to, Message message) {
         quiet.acted();
         CoreChecks.check(engine, message, world.ledger());
-        // what such an answer promises is in the state's file, not in the log
+        // such a response acknowledges data in the state file, not in the log
         if (!(message instanceof Message.SnapshotAnswer)) {
             memory.speaks(message);
         }
@@ -381,7 +388,9 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
         node.removed();
     }
 
-    /** Counts the transfers that came about. */
+    /**
+ * Counts successful leadership transfers.
+ */
     private final class CountedTransfer implements TransferAnswer {
         @Override
         public void transferred() {

@@ -13,9 +13,7 @@ import turtlelab.node.sim.check.World;
 import turtlelab.node.sim.state.StateImage;
 
 /**
- * Changes the membership, one errand at a time, and repeats each step until it is seen to be done.
- * Disks are lost only inside an errand that replaces the member, so that a quorum of remembering
- * voters is always left.
+ * An operator that changes the membership, one task at a time, and retries each step until it takes effect. Disks are lost only in a task that replaces the member, so a quorum of voters always keeps its data.
  */
 final class Operator {
     private static final long PATIENCE = 400 * Scheduler.MILLI;
@@ -40,7 +38,9 @@ final class Operator {
         world.scheduler().after(chance.nextLong(leisure) + 1, this::work);
     }
 
-    /** Finishes the errand under way and begins no other. */
+    /**
+ * Finishes the current task and starts no other.
+ */
     void rest() {
         resting = true;
     }
@@ -113,11 +113,8 @@ final class Operator {
     }
 
     /**
-     * A member loses its disk, or part of it, and another takes its place. Only when all others
-     * have applied the last change: until then the voters of before may still be needed, and one
-     * that was removed has stopped. (So it is in etcd too, where changes are in force when
-     * applied.)
-     */
+ * A member loses all or part of its disk and is replaced. Only once all others have applied the last change: until then the previous voters may still be needed, and a removed one has stopped. (As in etcd, changes take effect when applied.)
+ */
     private void replace(int victim) {
         if (victim == 0 || !cluster.lastChangeIsKnown() || !cluster.node(victim).loseDisk(chance)) {
             return;

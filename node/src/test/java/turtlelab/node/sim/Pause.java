@@ -3,7 +3,9 @@ package turtlelab.node.sim;
 import java.util.ArrayList;
 import java.util.List;
 
-/** A process that stands still: whatever would happen in it waits until it goes on. */
+/**
+ * A process pause: actions are queued until the process resumes.
+ */
 final class Pause {
     private final List<Runnable> waiting = new ArrayList<>();
     private boolean on;
@@ -12,7 +14,9 @@ final class Pause {
         return on;
     }
 
-    /** False when it is on already. */
+    /**
+ * False if already paused.
+ */
     boolean begin() {
         var begun = !on;
         on = true;
@@ -26,7 +30,9 @@ final class Pause {
         actions.forEach(this::unlessOn);
     }
 
-    /** The process has ended. */
+    /**
+ * Drops the queue when the process exits.
+ */
     void forget() {
         on = false;
         waiting.clear();

@@ -4,12 +4,10 @@ import java.util.SplittableRandom;
 import turtlelab.node.sim.check.Scheduler;
 
 /**
- * How a seed's run goes. Times in nanoseconds of virtual time. The election timeout is 200-400 ms
- * here, a fifth of production's: a pause of 6 s is as long as one of 30 s there.
- *
- * @param founders voters at the start
- * @param safety how long anything may happen
- * @param operatorEvery between two errands of the operator; 0 for none
+ * The parameters of one seed's run, in nanoseconds of virtual time. The election timeout is 200-400 ms, a fifth of production's, so a 6 s pause here equals 30 s there.
+ * @param founders initial voters
+ * @param safety length of the fault phase
+ * @param operatorEvery interval between operator tasks; 0 for none
  * @param leadersFall whether most faults hit the leader
  */
 public record Plan(
@@ -69,9 +67,13 @@ public record Plan(
     public enum Aftermath {
         /** Nothing. */
         ALL_HEALED,
-        /** The leader of that moment hears nobody, though all hear it. */
+        /**
+ * The current leader can send but not receive.
+ */
         DEAF_LEADER,
-        /** One node and the leader do not hear each other; everybody else hears both. */
+        /**
+ * One node is partitioned from the leader; all others reach both.
+ */
         BRIDGE
     }
 }

@@ -7,22 +7,30 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.sim.check.Violation;
 import turtlelab.node.sim.check.World;
 
-/** Runs seeds, and says in words what happened in one. */
+/**
+ * A runner of simulation seeds that can also print a seed's trace.
+ */
 public final class Seeds {
     private Seeds() {}
 
-    /** One seed's plan and all its chances come from this number and nothing else. */
+    /**
+ * The seed alone determines the plan and all randomness.
+ */
     public static Result run(long seed, NodeBugs bugs, boolean inWords) {
         var chance = new SplittableRandom(seed);
         return run(Plan.of(chance), chance, bugs, inWords);
     }
 
-    /** A run by a plan; the chances go on where the plan was drawn. */
+    /**
+ * Runs a plan, continuing with the generator that drew it.
+ */
     public static Result run(Plan plan, SplittableRandom chance, NodeBugs bugs, boolean inWords) {
         return run(plan, Make.core(bugs), bugs, chance, inWords);
     }
 
-    /** The same with nodes that are made of something else. */
+    /**
+ * The same with another node stack.
+ */
     public static Result run(
             Plan plan, Make make, NodeBugs bugs, SplittableRandom chance, boolean inWords) {
         var simulation = new Simulation(plan, make, bugs, chance, inWords);
@@ -35,7 +43,9 @@ public final class Seeds {
         return new Result(simulation.world(), simulation.describe(), violation);
     }
 
-    /** Runs a seed once more and tells what led to its end. */
+    /**
+ * Replays a seed and returns the events that led to its end.
+ */
     public static String report(long seed) {
         var result = run(seed, NodeBugs.NONE, true);
         var lines = new ArrayList<>(result.world().trace().words());

@@ -12,8 +12,7 @@ import turtlelab.node.sim.check.Trace;
 import turtlelab.node.sim.check.World;
 
 /**
- * Carries messages late, twice, out of order or not at all. Nodes are known by small numbers, which
- * are also their identities.
+ * A network that delays, duplicates, reorders and drops messages. Nodes are identified by small numbers, which are also their member ids.
  */
 final class SimulatedNetwork {
     static final int MOST_NODES = 32;
@@ -100,7 +99,9 @@ final class SimulatedNetwork {
         scheduler.after(arrival - scheduler.nanos(), () -> arrive(from, to, message));
     }
 
-    /** What is cut when it would arrive is lost, though it was sent before. */
+    /**
+ * A message is dropped if the link is cut on arrival, even if it was sent earlier.
+ */
     private void arrive(int from, int to, Message message) {
         if (cut[from][to]) {
             evidence.count(Fact.MESSAGES_LOST);
@@ -120,12 +121,11 @@ final class SimulatedNetwork {
     }
 
     /**
-     * How bad it is.
-     *
-     * @param loss per cent
-     * @param doubled per cent
-     * @param slowest milliseconds that one in a thousand messages may take
-     */
+ * The quality of all links.
+ * @param loss per cent
+ * @param doubled per cent
+ * @param slowest milliseconds that one in a thousand messages may take
+ */
     record Weather(int loss, int doubled, int slowness, int slowest) {
         static final Weather FAIR = new Weather(0, 0, 1, 400);
     }

@@ -77,7 +77,9 @@ public final class SimulatedNode {
         return StateImage.id(number);
     }
 
-    /** Which run this is; what a crash ended does not speak for the next. */
+    /**
+ * The number of the current run, which tells it from runs before a crash.
+ */
     public int run() {
         return runs;
     }
@@ -102,12 +104,16 @@ public final class SimulatedNode {
         return run == null ? 0 : run.applied();
     }
 
-    /** Whether it has the membership on disk, so that it knows it after a crash too. */
+    /**
+ * Whether the membership is on disk, and so survives a crash.
+ */
     boolean remembers(Membership membership) {
         return run != null && body.remembered().equals(membership);
     }
 
-    /** Writes the log that a founder of the cluster begins with. */
+    /**
+ * Writes the log of an initial member.
+ */
     void bootstrap(Collection<Peer> founders) {
         var entries = Bootstrap.entries(founders);
         try (var wal = NodeRun.openWal(disk, bugs)) {
@@ -165,7 +171,9 @@ public final class SimulatedNode {
         }
     }
 
-    /** Stops it as it wants to be stopped. */
+    /**
+ * Stops the node gracefully.
+ */
     void stop(boolean patient) {
         var stopping = run;
         if (stopping == null) {
@@ -189,21 +197,27 @@ public final class SimulatedNode {
         body.killed();
     }
 
-    /** Something happens soon to the file of its state. */
+    /**
+ * Schedules a fault in the state file.
+ */
     void strikeFile() {
         if (run != null) {
             body.strikeFile(chance);
         }
     }
 
-    /** Sees to it when the process ended in the middle of what the state did. */
+    /**
+ * Handles a crash that happened during a state operation.
+ */
     void lookAfterState() {
         if (body.ended()) {
             endedInState();
         }
     }
 
-    /** Whether the state's file explains why a process ends; then that is seen to. */
+    /**
+ * Whether a fault in the state file explains the exit; if so, handles it.
+ */
     boolean endedInState() {
         if (!body.diskFailed()) {
             return false;
@@ -222,7 +236,9 @@ public final class SimulatedNode {
         powerGoes = false;
     }
 
-    /** The disk loses everything, or one bit; false when the node lives on. */
+    /**
+ * Wipes the disk or flips one bit; false if the node survives.
+ */
     boolean loseDisk(SplittableRandom how) {
         if (run == null) {
             return false;
@@ -328,12 +344,16 @@ public final class SimulatedNode {
         world.scheduler().after(chance.nextLong(2000 * Scheduler.MILLI), this::startIfDown);
     }
 
-    /** What a run does besides agreeing; nothing when the node is down. */
+    /**
+ * Runs an action on the backend, unless the node is down.
+ */
     public void live(Consumer<Body.Life> action) {
         later(0, live -> action.accept(live.life()));
     }
 
-    /** Something is to befall the node soon after another member hands it a write. */
+    /**
+ * Schedules a fault for shortly after another member forwards a write to this node.
+ */
     void onForwardedWrite(Runnable what) {
         fault = what;
     }
@@ -369,7 +389,9 @@ public final class SimulatedNode {
         }
     }
 
-    /** Does something after a while, if this run still goes on then; a pause makes it wait. */
+    /**
+ * Schedules an action. It is dropped if this run ends first, and deferred by a pause.
+ */
     void later(long nanos, Consumer<NodeRun> action) {
         var then = runs;
         Runnable guarded =
@@ -386,7 +408,9 @@ public final class SimulatedNode {
         }
     }
 
-    /** For people. */
+    /**
+ * A human-readable status.
+ */
     String describe() {
         var live = run;
         var doing = live == null ? fate.name() + " and down" : live.describe();

@@ -14,8 +14,7 @@ import turtlelab.node.sim.check.Violation.Promise;
 import turtlelab.node.sim.check.World;
 
 /**
- * One seed's run: first anything may happen and nothing wrong may; then a quorum is healed, and
- * within a bounded time everything must work again.
+ * One seed's run: a safety phase with arbitrary faults, then a liveness phase in which a healed quorum must recover within a bounded time.
  */
 final class Simulation {
     private static final long MILLI = Scheduler.MILLI;
@@ -41,8 +40,9 @@ final class Simulation {
     }
 
     /**
-     * @throws Violation when a promise is broken
-     */
+ * 
+ * @throws Violation if an invariant is violated
+ */
     void run() {
         cluster.begin(plan.founders());
         cluster.clients().start();
@@ -55,7 +55,9 @@ final class Simulation {
         aftermath();
     }
 
-    /** How each node stands, for people. */
+    /**
+ * A human-readable status of each node.
+ */
     List<String> describe() {
         return cluster.nodes().stream().map(SimulatedNode::describe).toList();
     }
@@ -102,7 +104,9 @@ final class Simulation {
         return world.ledger().membership().voters().size();
     }
 
-    /** Whoever belongs to the cluster now and has its disk. */
+    /**
+ * The current members that still have their disks.
+ */
     private List<SimulatedNode> members() {
         var membership = world.ledger().membership();
         return cluster.nodes().stream()
@@ -110,7 +114,9 @@ final class Simulation {
                 .toList();
     }
 
-    /** Each of these nodes must take a write and a read, and get to know everything. */
+    /**
+ * Each of these nodes must serve a write and a read, and catch up.
+ */
     private void awaitService(List<SimulatedNode> nodes) {
         for (var node : nodes) {
             new Probe(node).await();
@@ -143,7 +149,9 @@ final class Simulation {
         }
     }
 
-    /** Asks again and again until it was answered. */
+    /**
+ * A client that retries until it gets a response.
+ */
     private final class Probe {
         private final SimulatedNode node;
         private final long floor = cluster.clients().answers();

@@ -6,7 +6,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
- * Stands for a thread: takes all that waits, works for a while, and is done with all of it at once.
+ * A simulated thread that takes all queued tasks and completes them together after a delay.
  */
 public final class Worker<T> {
     private final Consumer<Runnable> later;
@@ -15,9 +15,9 @@ public final class Worker<T> {
     private List<T> underWay = List.of();
 
     /**
-     * @param later runs something after the time that a piece of work takes, if the node still
-     *     lives
-     */
+ * 
+ * @param later runs an action after the duration of a batch, if the node is still up
+ */
     Worker(Later later, LongSupplier nanos, Consumer<List<T>> work) {
         this.later = action -> later.after(nanos.getAsLong(), action);
         this.work = work;
@@ -30,12 +30,16 @@ public final class Worker<T> {
         }
     }
 
-    /** What would be half done if the power went now. */
+    /**
+ * The tasks that a power loss would leave half done.
+ */
     List<T> underWay() {
         return underWay;
     }
 
-    /** What it has not done; nothing more is done here. */
+    /**
+ * Stops the worker and returns its unfinished tasks.
+ */
     List<T> dismiss() {
         var left = new ArrayList<>(underWay);
         left.addAll(waiting);
@@ -59,7 +63,9 @@ public final class Worker<T> {
         }
     }
 
-    /** A node's way to do something later. */
+    /**
+ * A node's scheduler of delayed actions.
+ */
     public interface Later {
         void after(long nanos, Runnable action);
     }

@@ -14,9 +14,7 @@ import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
 /**
- * Files for tests. Each archive has a {@code snapshot.db} of a member that was told: put gone, put
- * colour red, put colour blue, del gone, put leased with the lease 7, put long, compaction 3, and
- * the v2 key /dir/old.
+ * Snapshot files for tests. Each archive has a {@code snapshot.db} taken after: put gone, put colour red, put colour blue, del gone, put leased with the lease 7, put long, compaction 3, and the v2 key /dir/old.
  */
 public final class Saved {
     /** Also the folder {@code data} of that member, stopped. */
@@ -26,9 +24,8 @@ public final class Saved {
     public static final String ETCD = "etcd-3.4.23.zip";
 
     /**
-     * Told otherwise: put gone, put shell thin, put shell hard, del gone, compaction 3, put rented
-     * with a lease, the users root and reader, and auth enable.
-     */
+ * Taken after other commands: put gone, put shell thin, put shell hard, del gone, compaction 3, put rented with a lease, the users root and reader, and auth enable.
+ */
     public static final String ETCD_3_5 = "etcd-3.5.30.zip";
 
     private Saved() {}
@@ -43,7 +40,9 @@ public final class Saved {
         return bytes.toByteArray();
     }
 
-    /** Gives the snapshot. */
+    /**
+ * Returns the snapshot's path.
+ */
     public static Path unpack(String archive, Path folder) throws IOException {
         try (var zip = new ZipInputStream(Saved.class.getResourceAsStream(archive))) {
             for (var entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {

@@ -24,7 +24,9 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.storage.Storage;
 
-/** Nothing of a state is lost on its way through etcd's form. */
+/**
+ * Tests that a state survives a round trip through etcd's format.
+ */
 class SnapshotExportTest {
     private static final String HASH = "$2a$10$" + "x".repeat(53);
 

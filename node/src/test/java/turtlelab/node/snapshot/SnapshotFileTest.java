@@ -24,7 +24,9 @@ import turtlelab.node.auth.Passwords;
 import turtlelab.node.state.State;
 import turtlelab.node.storage.ImageSink;
 
-/** A file that real etcd wrote, whole and damaged; and files that are no snapshots. */
+/**
+ * Tests with intact and damaged files of real etcd, and with files that are not snapshots.
+ */
 class SnapshotFileTest {
     private static final int PAGE = 4096;
 
@@ -72,7 +74,7 @@ class SnapshotFileTest {
         "Salted__12345678, it is encrypted",
         "age-encryption.org/v1, it is encrypted",
         "BZh91AY, unpack it",
-        "some text, no snapshot of etcd or turtled"
+        "some text, not an etcd or turtled snapshot"
     })
     void aForeignFileIsCalledWhatItIs(String content, String words) throws IOException {
         var file = Files.writeString(folder.resolve("x"), content);
@@ -95,7 +97,9 @@ class SnapshotFileTest {
         }
     }
 
-    /** Without a checksum a changed value cannot be known; all else must end in words. */
+    /**
+ * Without a checksum a changed value is undetectable; other damage must give an error message.
+ */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     @Timeout(300)
@@ -115,7 +119,9 @@ class SnapshotFileTest {
         assertThat(refused).isBetween(seeds / 5, seeds - 1);
     }
 
-    /** Most of all at the front of pages, where lengths and pointers are. */
+    /**
+ * Mostly damages page headers, which hold lengths and pointers.
+ */
     private static ByteBuffer damaged(byte[] whole, SplittableRandom chance) {
         var bytes = whole.clone();
         for (int left = chance.nextInt(1, 4); left > 0; left--) {

@@ -22,8 +22,7 @@ import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.Unfinished;
 
 /**
- * One request that changes more than the heap should hold: it is written in parts, and a crash
- * between any two of them leaves nothing of it behind.
+ * Tests of a request whose changes exceed the heap limit: it is flushed in parts, and a crash between any two leaves no trace of it.
  */
 class LargeRequestTest {
     private static final int KEYS = 1_500;
@@ -59,7 +58,9 @@ class LargeRequestTest {
         assertNothingIsLeftOf(new Command.RevokeLease(1));
     }
 
-    /** Each of them is a revision of its own: those that are over need not be ended again. */
+    /**
+ * Each lease has its own revision, so those already revoked need not be revoked again.
+ */
     @Test
     void theEndOfManyLeasesGoesOnWhereItWasBrokenOff() throws IOException {
         fill(3);
@@ -110,7 +111,9 @@ class LargeRequestTest {
         }
     }
 
-    /** Keys of ten kilobytes, on so many leases, or on none. */
+    /**
+ * Puts keys of ten kilobytes, spread over this many leases, or none.
+ */
     private void fill(int leases) {
         for (long lease = 1; lease <= leases; lease++) {
             apply(new Command.GrantLease(lease, 60));
@@ -130,7 +133,9 @@ class LargeRequestTest {
         state.apply(command, 1);
     }
 
-    /** As a replica does, and keeps what a crash would leave. */
+    /**
+ * Flushes as a replica does, and saves what a crash would leave.
+ */
     private void write(Unfinished command) {
         assertThat(storage.uncommittedBytes()).isLessThan(MOST_HELD);
         state.save();

@@ -9,7 +9,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.storage.Storage;
 
-/** What a leader decided means nothing in the log of any other term, earlier or later. */
+/**
+ * Tests that a leader's decision has no effect if logged in any other term.
+ */
 class StaleDecisionTest {
     private static final long TERM = 5;
 

@@ -10,7 +10,9 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.storage.Storage;
 
-/** The checksum of everything: equal where the data is equal, and only there. */
+/**
+ * Tests that state hashes are equal exactly when the data is equal.
+ */
 class StateHashTest {
     private final State state = State.open(Storage.inMemory());
     private long index;

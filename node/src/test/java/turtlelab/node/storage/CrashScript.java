@@ -13,8 +13,7 @@ import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * Drawn from a seed: what an apply thread does with its storage, entry by entry, and what the
- * tables hold after each of them.
+ * A seeded random sequence of an apply thread's storage operations, with the expected table content after each entry.
  */
 final class CrashScript {
     static final String FILE = "state.mv";
@@ -34,7 +33,9 @@ final class CrashScript {
         this.storage = Storage.open(folder, FILE);
     }
 
-    /** One thing that may happen between two entries, or an entry. */
+    /**
+ * Applies an entry, or performs one operation between entries.
+ */
     void step() throws IOException {
         switch (random.nextInt(20)) {
             case 0, 1, 2, 3, 4 -> entry();
@@ -83,7 +84,9 @@ final class CrashScript {
         committed = index;
     }
 
-    /** Written in parts, behind all that was there before. */
+    /**
+ * An entry that is flushed in parts, after all existing keys.
+ */
     private void largeEntry() {
         var first = Bytes.utf8("%08d".formatted(index));
         for (int part = random.nextInt(1, 4); part > 0; part--) {
@@ -104,7 +107,9 @@ final class CrashScript {
         }
     }
 
-    /** As if a leader had sent it: what it holds comes from elsewhere, and is the same. */
+    /**
+ * Installs a snapshot of the same content, as if a leader had sent it.
+ */
     private void image() throws IOException {
         try (var image = storage.image(mark());
                 var writer = ImageWriter.replacing(storage, mark())) {
@@ -125,17 +130,23 @@ final class CrashScript {
         return new Mark(index, 1, Bytes.utf8("members at " + index));
     }
 
-    /** What a killed process leaves: no commit is missing. */
+    /**
+ * The index that must survive a kill.
+ */
     long committed() {
         return committed;
     }
 
-    /** What a loss of power leaves: no synced commit is missing. */
+    /**
+ * The index that must survive a power loss.
+ */
     long durable() {
         return durable;
     }
 
-    /** A process that starts on what a crash has left finds the whole of one moment. */
+    /**
+ * Checks that recovery finds exactly the state of one index.
+ */
     Storage check(SimulatedFolder left, long least) throws IOException {
         var found = Storage.open(left.open(), FILE);
         var mark = found.mark();
@@ -145,7 +156,9 @@ final class CrashScript {
         return found;
     }
 
-    /** Goes on with what was found. */
+    /**
+ * Continues from the recovered state.
+ */
     void restart(SimulatedFolder left, long least) throws IOException {
         storage = check(left, least);
         index = storage.mark().index();

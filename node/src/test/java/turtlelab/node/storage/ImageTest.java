@@ -184,7 +184,9 @@ class ImageTest {
         assertThat(folder.resolve("follower.incoming-1")).exists();
     }
 
-    /** The first is closed by whoever wrote it, and that may be late. */
+    /**
+ * The first transfer's writer may close it late.
+ */
     @Test
     void theSecondOfTwoTransfersIsInstalledAlthoughTheFirstIsClosedMeanwhile() throws IOException {
         var bytes = image(leader, 4096);

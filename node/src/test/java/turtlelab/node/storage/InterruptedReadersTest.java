@@ -14,7 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 
-/** Whoever reads the state may be interrupted at any moment: nobody else may notice. */
+/**
+ * Tests that interrupting a reader of the state never affects other threads.
+ */
 class InterruptedReadersTest {
     private static final int KEYS = 2_500;
     private static final int ROUNDS = 60;
@@ -48,7 +50,9 @@ class InterruptedReadersTest {
         }
     }
 
-    /** The apply thread and the one that syncs may be told to end while they are at it. */
+    /**
+ * The apply and sync threads may be interrupted in mid-operation at shutdown.
+ */
     @Test
     void anInterruptedThreadOpensChangesShrinksAndClosesTheFile() throws IOException {
         Thread.currentThread().interrupt();

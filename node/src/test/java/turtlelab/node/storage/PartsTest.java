@@ -11,7 +11,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 
-/** A change that is written in parts counts when it is whole, and not before. */
+/**
+ * Tests that a change flushed in parts takes effect only when it is complete.
+ */
 class PartsTest {
     private static final Mark BEFORE = new Mark(7, 3, Bytes.utf8("members"));
     private static final Mark AFTER = new Mark(8, 3, Bytes.utf8("members"));
@@ -81,7 +83,9 @@ class PartsTest {
         }
     }
 
-    /** Many parts take the place of older ones; what is found after a power cut is not among it. */
+    /**
+ * Parts reuse old space, but never that of the commit recovered after a power loss.
+ */
     @Test
     void theLastSyncedCommitIsNotWrittenOver() throws IOException {
         try (var storage = filled()) {

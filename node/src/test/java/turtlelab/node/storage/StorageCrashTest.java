@@ -18,9 +18,7 @@ import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.files.RawBytes;
 
 /**
- * The process is killed, or the power goes, before every single write, sync, truncation, renaming
- * and removal: what is found then is whole, and not less than what was promised. More seeds: {@code
- * -Dstorage.seeds=500}.
+ * Injects a kill or power loss before every write, sync, truncate, rename and delete. The recovered state must be consistent and include all acknowledged commits. More seeds: {@code -Dstorage.seeds=500}.
  */
 class StorageCrashTest {
     private static final int SEEDS = Integer.getInteger("storage.seeds", Thorough.times(2, 4));
@@ -32,7 +30,9 @@ class StorageCrashTest {
     private SimulatedFolder disk = new SimulatedFolder();
     private int crashes;
 
-    /** Ends a process; tells the index that must not be missing. */
+    /**
+ * Crashes a process and returns the index that must survive.
+ */
     private interface Crash {
         long of(SimulatedFolder disk, CrashScript script);
     }
@@ -74,7 +74,9 @@ class StorageCrashTest {
         play(script -> playShortLives(script, StorageCrashTest::refuse, this::losePower));
     }
 
-    /** The next process finds it all in memory, and its first sync has nothing left to write. */
+    /**
+ * The next process finds it all in the page cache, and its first sync has nothing to write.
+ */
     @Test
     void whatAFailedSyncHasLeftInMemoryIsWrittenByTheNextStart() {
         play(
@@ -86,7 +88,9 @@ class StorageCrashTest {
                 });
     }
 
-    /** The first sync of a start that found nothing must not promise what was there before. */
+    /**
+ * After a start that found nothing, the first sync must not make stale content durable.
+ */
     @Test
     void aYoungFileMayLoseItsPowerAgainAndAgain() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
@@ -178,7 +182,9 @@ class StorageCrashTest {
         }
     }
 
-    /** Every operation is the last one in a copy of the disk. */
+    /**
+ * Crashes a copy of the disk at every operation.
+ */
     private void playToTheEnd(CrashScript script, Crash crash) throws IOException {
         disk.setFaults(
                 _ -> {
@@ -203,7 +209,9 @@ class StorageCrashTest {
         }
     }
 
-    /** Something happens at one operation, and a write is done in part. */
+    /**
+ * Injects a fault at one operation, tearing the write.
+ */
     private void playUntil(CrashScript script, Event event, Crash crash) throws IOException {
         var operations = new int[] {chance.nextInt(1, 2 << chance.nextInt(8))};
         disk.tearWrites(chance);

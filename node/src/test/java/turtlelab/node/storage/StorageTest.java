@@ -33,7 +33,9 @@ class StorageTest {
         }
     }
 
-    /** As a state has them: a few values take nearly all of the memory. */
+    /**
+ * As in a real state, a few values take nearly all of the memory.
+ */
     @Test
     void whatNoCommitHasWrittenIsCountedHoweverUnlikeTheValuesAre() throws IOException {
         try (var storage = Storage.open(file())) {
@@ -48,7 +50,9 @@ class StorageTest {
         }
     }
 
-    /** What else writes to the file must not write data that their mark does not know of. */
+    /**
+ * No operation may write data that is newer than the metadata.
+ */
     @Test
     void aFileThatIsMadeSmallerHoldsDataAndMarkTogether() throws IOException {
         var copy = folder.resolve("copy");
@@ -87,7 +91,9 @@ class StorageTest {
         }
     }
 
-    /** A killed process leaves the file as it is at that moment: copies of it stand for that. */
+    /**
+ * A copy of the file simulates a kill at that moment.
+ */
     @Test
     void aFileCopiedAtAnyMomentHoldsDataAndIndexOfOneCommit() throws IOException {
         var random = new Random(11);
@@ -110,7 +116,9 @@ class StorageTest {
         }
     }
 
-    /** What was written after the last sync may be lost: the synced commit must still be whole. */
+    /**
+ * Writes after the last sync may be lost, but the synced commit must stay intact.
+ */
     @Test
     void whatIsOverwrittenAfterASyncIsNeverWhatTheSyncedCommitNeeds() throws IOException {
         try (var storage = Storage.open(file())) {

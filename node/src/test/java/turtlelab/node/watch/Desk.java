@@ -11,11 +11,15 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.storage.Storage;
 
-/** A watch desk over a real state in memory, driven by hand, with clients that write down. */
+/**
+ * A manually driven watch dispatcher over a real in-memory state, with recording clients.
+ */
 final class Desk {
     static final Duration INTERVAL = Duration.ofSeconds(10);
 
-    /** Enough for all tests but the one that takes it all. */
+    /**
+ * Enough for all tests except the one that exhausts it.
+ */
     static final long MOST_BYTES = 1 << 20;
 
     final State state = State.open(Storage.inMemory());
@@ -25,7 +29,9 @@ final class Desk {
             new WatchDesk(state.kv(), new ProgressClock(time, INTERVAL), events, MOST_BYTES);
     private long index;
 
-    /** A client that writes down what it is told, while it takes something. */
+    /**
+ * A client that records its responses while it is ready.
+ */
     final class Client implements WatchClient {
         final WatchStream stream = new WatchStream(this, _ -> {}, events);
         final List<WatchAnswer> told = new ArrayList<>();
@@ -63,7 +69,9 @@ final class Desk {
             desk.attend(stream);
         }
 
-        /** What it was told of a watch, as {@code PUT key=value@revision} and the like. */
+        /**
+ * The events received for a watch, such as {@code PUT key=value@revision}.
+ */
         List<String> events(long id) {
             var events = new ArrayList<String>();
             for (var answer : told) {
@@ -110,7 +118,9 @@ final class Desk {
         }
     }
 
-    /** Lets the desk do all it can. */
+    /**
+ * Runs the dispatcher until it is idle.
+ */
     void run() {
         do {
             desk.tellNews();

@@ -31,8 +31,7 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.storage.Storage;
 
 /**
- * Watches stand on a follower while an image of the leader takes the place of its state: what they
- * had not been told yet they are told from the image. Entry {@code i} puts revision {@code i + 1}.
+ * Tests of watches on a follower that installs a leader's snapshot: they receive their missing events from it. Entry {@code i} puts revision {@code i + 1}.
  */
 class ImageWatchTest {
     private static final MemberId SELF = new MemberId(1);
@@ -168,7 +167,9 @@ class ImageWatchTest {
         return LongStream.rangeClosed(first, last).boxed().toList();
     }
 
-    /** A client that writes down what it is told. */
+    /**
+ * A client that records its responses.
+ */
     private static final class Reader implements WatchClient {
         private final List<WatchAnswer> told = new CopyOnWriteArrayList<>();
         private volatile boolean takes = true;

@@ -13,7 +13,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 
-/** What a watch promises, without threads and sockets: the first put of a store is revision 2. */
+/**
+ * Tests of the watch guarantees, without threads and sockets. A store's first put is revision 2.
+ */
 class WatchDeskTest {
     private final Desk desk = new Desk();
 
@@ -309,9 +311,8 @@ class WatchDeskTest {
     }
 
     /**
-     * Clients of every temper, ranges and starts by chance, compared with a look at everything that
-     * happened.
-     */
+ * Fast and slow clients with random ranges and starts, compared with the full history.
+ */
     @Test
     void everyWatchIsToldItsWholeHistoryExactlyOnceAndInOrder() {
         var random = new Random(23);

@@ -6,25 +6,30 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * A command of the learner.
- *
- * @param words those behind {@code labctl}; those of etcdctl begin with {@code ctl}
- * @param said what it printed
- * @param at the one node that it was sent to; empty when it could choose
+ * A command that the learner ran.
+ * @param words labctl's arguments; etcdctl commands begin with {@code ctl}
+ * @param said its output
+ * @param at its only endpoint; empty if it had several
  */
 public record Call(List<String> words, int exit, String said, String at) {
-    /** Of a moment at which somebody only looked. */
+    /**
+ * The placeholder for an observation without a command.
+ */
     public static final Call NONE = new Call(List.of(), 0, "", "");
 
     private static final Set<String> WRITES = Set.of("put", "set", "mk", "del", "rm", "txn");
     private static final Pattern MISTYPED = Pattern.compile("unknown flag|command needs|Usage:");
 
-    /** The words of a command up to where keys may stand, which can be called anything. */
+    /**
+ * Returns the arguments before the first that could be an arbitrary key.
+ */
     public static List<String> beforeKeys(List<String> words) {
         return words.stream().takeWhile(it -> !it.equals("get") && !WRITES.contains(it)).toList();
     }
 
-    /** Whether these words are among its own, in this order. */
+    /**
+ * Whether it contains these arguments, in this order.
+ */
     boolean has(String wanted) {
         var left = new ArrayDeque<>(List.of(wanted.split("[ =]+", -1)));
         for (var word : words) {
@@ -37,13 +42,17 @@ public record Call(List<String> words, int exit, String said, String at) {
         return left.isEmpty();
     }
 
-    /** Whether it asked a cluster to write; one that was mistyped has asked nobody. */
+    /**
+ * Whether it sent a write; a usage error sends nothing.
+ */
     boolean isWrite() {
         return WRITES.stream().anyMatch(verb -> has("ctl " + verb))
                 && !MISTYPED.matcher(said).find();
     }
 
-    /** What it said, as one line: terminals of other widths break it elsewhere. */
+    /**
+ * Returns the output as one line, since wrapping depends on the terminal width.
+ */
     String unwrapped() {
         return said.replaceAll("\\s+", " ");
     }

@@ -4,18 +4,21 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Words with their values, which are all true of one and the same moment. */
+/**
+ * A set of keywords with values, which must all hold for the same observation.
+ */
 public record Clauses(Map<Word, String> values) {
-    /** The value of this word, where it stands here. */
+    /**
+ * Returns the value of this keyword, if present.
+ */
     public Optional<String> get(Word word) {
         return Optional.ofNullable(values.get(word));
     }
 
     /**
-     * Whether they are true of the moment.
-     *
-     * @param base the lab when the step began, which {@code higher} and {@code new} compare with
-     */
+ * Whether all clauses hold for the observation.
+ * @param base the lab when the step began, which {@code higher} and {@code new} compare with
+ */
     public boolean hold(Moment moment, Scene base, Names names) {
         var reading = new Reading(this, moment, base, names);
         return values.entrySet().stream()

@@ -3,9 +3,8 @@ package turtlelab.classroom.lesson.check;
 import java.util.Locale;
 
 /**
- * One of the things that make a step done.
- *
- * @param otherwise the sentence for a learner who has not met it
+ * A condition for completing a step.
+ * @param otherwise the message shown while it is unmet
  */
 public record Condition(When when, Clauses clauses, String otherwise) {
     /** At which moment of the step the clauses are true. */
@@ -14,7 +13,9 @@ public record Condition(When when, Clauses clauses, String otherwise) {
         NOW,
         /** At any. */
         ONCE,
-        /** At one behind that which met the {@code once} or {@code later} before it. */
+        /**
+ * After the moment that met the preceding {@code once} or {@code later}.
+ */
         LATER,
         /** At none. */
         NEVER;

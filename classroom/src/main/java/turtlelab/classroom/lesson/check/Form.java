@@ -3,7 +3,9 @@ package turtlelab.classroom.lesson.check;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-/** What may stand behind a word of a check. */
+/**
+ * The syntax of a check keyword's value.
+ */
 enum Form {
     AMOUNT(
             "none|(at least |at most |not )?[0-9]{1,9}",
@@ -34,12 +36,16 @@ enum Form {
         this.told = told;
     }
 
-    /** What should stand there, unless it does. */
+    /**
+ * Returns the expected syntax if the value is invalid.
+ */
     Optional<String> against(String value) {
         return value.matches(pattern) ? Optional.empty() : Optional.of(told);
     }
 
-    /** Whether the number is such an amount. */
+    /**
+ * Whether the number satisfies the amount expression.
+ */
     static boolean fits(String amount, long number) {
         long named = amount.equals("none") ? 0 : Long.parseLong(amount.replaceAll("[^0-9]", ""));
         return switch (amount.replaceAll("[0-9]", "")) {
@@ -50,7 +56,9 @@ enum Form {
         };
     }
 
-    /** The test of the value, or its opposite where that begins with {@code not}. */
+    /**
+ * Tests the value, negating the result if it begins with {@code not}.
+ */
     static boolean orNot(String value, Predicate<String> test) {
         return value.startsWith(NOT) ? !test.test(value.substring(NOT.length())) : test.test(value);
     }

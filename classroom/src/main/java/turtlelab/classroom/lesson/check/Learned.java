@@ -7,17 +7,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A word that a command prints, such as the ID of a lease.
- *
- * @param ran words of that command
- * @param said the text around the word, which stands where <code>{}</code> does; before that, three
- *     dots stand for any text
+ * A pattern that captures a value, such as a lease ID, from a command's output.
+ * @param ran arguments that identify the command
+ * @param said the surrounding text, with <code>{}</code> for the value; before it, three dots match any text
  */
 public record Learned(String ran, String said) {
-    /** The place of the word. */
+    /**
+ * Marks the captured value.
+ */
     public static final String GAP = "{}";
 
-    /** The word, as the latest such command has printed it. */
+    /**
+ * Returns the value from the latest matching command.
+ */
     Optional<String> from(List<Moment> history) {
         return history.reversed().stream()
                 .map(Moment::call)

@@ -1,12 +1,13 @@
 package turtlelab.classroom.lesson.check;
 
 /**
- * A line of a lesson's history: a command, or none, and the lab as it was right after.
- *
- * @param at milliseconds of the wall clock
+ * An entry of a lesson's history: an optional command and the lab's state right after it.
+ * @param at wall-clock milliseconds
  */
 public record Moment(long at, Call call, Scene scene) {
-    /** One at which somebody only looked. */
+    /**
+ * Creates an observation without a command.
+ */
     public static Moment seen(long at, Scene scene) {
         return new Moment(at, Call.NONE, scene);
     }

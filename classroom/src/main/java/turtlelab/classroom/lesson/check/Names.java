@@ -11,11 +11,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What the names in braces stand for: <code>{turtle1}</code> is a client URL, and so are <code>
- * {leader}</code> and <code>{follower}</code>; each may end in {@code .peer}, {@code .name} or
- * {@code .id}.
- *
- * @param words all other names
+ * The values of placeholders: <code>{turtle1}</code>, <code>{leader}</code> and <code>{follower}</code> are client URLs; each may end in {@code .peer}, {@code .name} or {@code .id}.
+ * @param words all other placeholders
  */
 public record Names(Scene scene, Map<String, String> words) {
     private static final Pattern NAME = Pattern.compile("\\{([a-z][a-z0-9.-]*)}");
@@ -23,14 +20,18 @@ public record Names(Scene scene, Map<String, String> words) {
             Pattern.compile("(turtle[1-9][0-9]?|leader|follower)(\\.peer|\\.name|\\.id|)");
     private static final List<String> OWN = List.of("behind", "host", "scratch");
 
-    /** The same, with what the commands of this history have printed. */
+    /**
+ * Returns a copy with the values captured from this history.
+ */
     public Names with(Map<String, Learned> learned, List<Moment> history) {
         var all = new HashMap<>(words);
         learned.forEach((name, how) -> how.from(history).ifPresent(it -> all.put(name, it)));
         return new Names(scene, all);
     }
 
-    /** The names of this text that can stand for nothing. */
+    /**
+ * Returns the undefined placeholders in this text.
+ */
     public static List<String> unknown(String text, Collection<String> learned) {
         return NAME.matcher(text)
                 .results()
@@ -40,13 +41,17 @@ public record Names(Scene scene, Map<String, String> words) {
                 .toList();
     }
 
-    /** Some of each kind, for those who have misspelt one. */
+    /**
+ * Returns examples for spelling suggestions.
+ */
     public static List<String> examples() {
         var ofNodes = Stream.of("turtle1", "turtle1.peer", "turtle1.id", "leader", "leader.name");
         return Stream.of(ofNodes, Stream.of("follower"), OWN.stream()).flatMap(it -> it).toList();
     }
 
-    /** The text with values for names; one that has none yet is written in capitals. */
+    /**
+ * Expands the placeholders; one without a value yet is written in upper case.
+ */
     public String in(String text) {
         return NAME.matcher(text)
                 .replaceAll(
@@ -57,7 +62,9 @@ public record Names(Scene scene, Map<String, String> words) {
                         });
     }
 
-    /** Whether each name of this text has a value. */
+    /**
+ * Whether every placeholder in this text has a value.
+ */
     public boolean know(String text) {
         return NAME.matcher(text).results().allMatch(found -> value(found.group(1)).isPresent());
     }

@@ -3,7 +3,9 @@ package turtlelab.classroom.lesson.check;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** What each word of a check means. */
+/**
+ * An evaluator of check keywords against one observation.
+ */
 record Reading(Clauses clauses, Moment moment, Scene base, Names names) {
     private static final String NONE = "none";
 
@@ -72,7 +74,9 @@ record Reading(Clauses clauses, Moment moment, Scene base, Names names) {
         return value.replaceAll("[^0-9]", "");
     }
 
-    /** That of the node that is named, else the leader's. */
+    /**
+ * Returns the term of the named node, or else the leader's.
+ */
     private long term(Scene scene) {
         return scene.node(clauses.get(Word.NODE).orElse(scene.leader()))
                 .map(Scene.Node::term)
@@ -104,7 +108,9 @@ record Reading(Clauses clauses, Moment moment, Scene base, Names names) {
         };
     }
 
-    /** Beside {@code write} it is the key that was written; alone, one that is there. */
+    /**
+ * With {@code write}, the key must have been written; alone, it must exist.
+ */
     private boolean hasKey(String key) {
         if (clauses.get(Word.WRITE).isPresent()) {
             return moment.call().words().contains(key);
@@ -112,7 +118,9 @@ record Reading(Clauses clauses, Moment moment, Scene base, Names names) {
         return clauses.get(Word.VALUE).isPresent() || moment.scene().keys().containsKey(key);
     }
 
-    /** Where nobody answers, a key is not known to be gone. */
+    /**
+ * Without a leader, a key is not known to be absent.
+ */
     private boolean hasValue(String value) {
         var stored = moment.scene().keys().get(names.in(clauses.get(Word.KEY).orElse("")));
         if (stored == null) {

@@ -5,14 +5,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * What one look at a lab showed.
- *
- * @param leader who leads in the highest term; empty when nobody does
- * @param members as the leader has them, else the first node that tells
- * @param clusters how many cluster IDs the nodes have
- * @param faults those in force, in the words of {@code labctl fault list}
- * @param keys those that the lesson asks about and that are there
- * @param writeMillis how long a write took; {@link #NO_WRITE} where none was tried, or it failed
+ * The state of a lab at one poll.
+ * @param leader the leader of the highest term; empty if none
+ * @param members from the leader, or else the first node that responds
+ * @param clusters the number of distinct cluster IDs
+ * @param faults active faults, as {@code labctl fault list} prints them
+ * @param keys the existing keys that the lesson checks
+ * @param writeMillis write latency; {@link #NO_WRITE} if no write was tried or it failed
  */
 public record Scene(
         List<Node> nodes,
@@ -24,22 +23,32 @@ public record Scene(
         long writeMillis) {
     public static final long NO_WRITE = -1;
 
-    /** Where no lab is raised. */
+    /**
+ * The state when no lab exists.
+ */
     public static final Scene NOTHING =
             new Scene(List.of(), "", List.of(), 0, List.of(), Map.of(), NO_WRITE);
 
-    /** How a node is. */
+    /**
+ * The state of a node.
+ */
     public enum State {
         STOPPED,
         PAUSED,
-        /** It runs, and follows no leader. */
+        /**
+ * Running without a leader.
+ */
         LOST,
-        /** It follows a leader, and lacks some of what that has committed. */
+        /**
+ * Following a leader, but missing committed entries.
+ */
         BEHIND,
         CURRENT
     }
 
-    /** A node of the lab, with its URLs; its term is 0 when it does not tell. */
+    /**
+ * A node with its URLs; the term is 0 if unknown.
+ */
     public record Node(String name, String client, String peer, State state, long term) {
         public boolean runs() {
             return state != State.STOPPED && state != State.PAUSED;
@@ -61,12 +70,16 @@ public record Scene(
         return members.stream().filter(it -> it.name().equals(name)).findFirst();
     }
 
-    /** The names of the nodes that lack something which the leader has, or may. */
+    /**
+ * Returns the nodes that are or may be behind the leader.
+ */
     public List<String> behind() {
         return nodes.stream().filter(it -> it.state() != State.CURRENT).map(Node::name).toList();
     }
 
-    /** The same without what differs each time. */
+    /**
+ * Returns a copy without the write latency, which differs at each poll.
+ */
     public Scene unmeasured() {
         return new Scene(nodes, leader, members, clusters, faults, keys, NO_WRITE);
     }

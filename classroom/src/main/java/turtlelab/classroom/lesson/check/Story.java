@@ -5,12 +5,13 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * What has happened since a step began.
- *
- * @param moments never empty: the first is the beginning, the last is now
+ * The observations since a step began.
+ * @param moments never empty: the first is the start, the last is now
  */
 public record Story(List<Moment> moments, Names names) {
-    /** The sentences of the conditions that are not met, in their order. */
+    /**
+ * Returns the messages of the unmet conditions, in order.
+ */
     public List<String> unmet(List<Condition> conditions) {
         var unmet = new ArrayList<String>();
         int reached = -1;
@@ -37,7 +38,9 @@ public record Story(List<Moment> moments, Names names) {
         return first(clauses, moments.size() - 1) < moments.size();
     }
 
-    /** The first moment from this one on of which they are true; else the number of moments. */
+    /**
+ * Returns the first index at or after {@code from} where they hold, or else the size.
+ */
     private int first(Clauses clauses, int from) {
         var base = moments.getFirst().scene();
         return IntStream.range(from, moments.size())

@@ -5,7 +5,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The words of a check: those about the cluster first, then those about a command. */
+/**
+ * The keywords of a check: those about the cluster first, then those about a command.
+ */
 public enum Word {
     LEADER(Form.LEADER),
     TERM(Form.TERM),
@@ -40,22 +42,30 @@ public enum Word {
         this.form = form;
     }
 
-    /** The one that is written so. */
+    /**
+ * Looks up a keyword by its spelling.
+ */
     public static Optional<Word> written(String text) {
         return Stream.of(values()).filter(it -> it.toString().equals(text)).findFirst();
     }
 
-    /** What should stand behind it, unless this value may. */
+    /**
+ * Returns the expected syntax if the value is invalid.
+ */
     public Optional<String> against(String value) {
         return form.against(value);
     }
 
-    /** Whether it can be true only of a moment at which a command has ended. */
+    /**
+ * Whether it can hold only for an observation with a command.
+ */
     public boolean isOfCommand() {
         return compareTo(RAN) >= 0;
     }
 
-    /** The words of which one must stand beside it; none when it can stand alone. */
+    /**
+ * Returns the keywords of which one must accompany it; empty if it can be used alone.
+ */
     public List<Word> companions() {
         return switch (this) {
             case IS -> List.of(NODE);

@@ -1,4 +1,6 @@
-/** Conditions over what a cluster is and what has happened to it; nothing here asks anybody. */
+/**
+ * Conditions over a cluster's state and history. This package does no I/O.
+ */
 @NullMarked
 package turtlelab.classroom.lesson.check;
 

@@ -3,7 +3,9 @@ package turtlelab.classroom.lesson.format;
 import java.util.Collection;
 import turtlelab.join.base.Spelling;
 
-/** A lesson or a pack that cannot be used; the message names the file, the line and the cure. */
+/**
+ * Thrown for an invalid lesson or pack; the message names the file, the line and the fix.
+ */
 public final class BadLesson extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -15,9 +17,11 @@ public final class BadLesson extends RuntimeException {
         super("%s:%d: %s".formatted(file, Math.max(1, line), what));
     }
 
-    /** That this word is none of those, and which of them is nearest. */
+    /**
+ * Formats an error about an unknown word, with the nearest known one.
+ */
     static String unknown(String kind, String word, Collection<String> known) {
-        return "'%s' is no %s: %s"
+        return "'%s' is not a known %s: %s"
                 .formatted(
                         word,
                         kind,

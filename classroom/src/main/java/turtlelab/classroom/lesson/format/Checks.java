@@ -10,7 +10,9 @@ import turtlelab.classroom.lesson.check.Clauses;
 import turtlelab.classroom.lesson.check.Condition;
 import turtlelab.classroom.lesson.check.Word;
 
-/** Reads conditions. */
+/**
+ * A parser for the conditions of a lesson step.
+ */
 final class Checks {
     private static final List<String> WORDS = Stream.of(Word.values()).map(Word::toString).toList();
     private static final List<String> KEYS = List.of("now", "once", "later", "never", "else");
@@ -32,7 +34,9 @@ final class Checks {
         return new Condition(when, clauses, part.get("else").text());
     }
 
-    /** Clauses about what is. */
+    /**
+ * Parses clauses about the current state.
+ */
     static Clauses state(Part part) {
         return clauses(part, Word::isOfCommand, "'%s' is about a command: use it under 'once'");
     }
@@ -52,7 +56,7 @@ final class Checks {
             values.put(word, value(word, part));
         }
         if (values.isEmpty()) {
-            throw part.wrong("this asks nothing: write words such as { healthy: 3 }");
+            throw part.wrong("the condition is empty: add a clause such as { healthy: 3 }");
         }
         return new Clauses(Map.copyOf(values));
     }

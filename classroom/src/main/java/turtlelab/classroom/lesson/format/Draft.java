@@ -9,19 +9,24 @@ import turtlelab.classroom.lesson.Step;
 import turtlelab.classroom.lesson.check.Learned;
 
 /**
- * The files of one lesson, unread.
- *
- * @param folder the name of their folder: {@code 09-lonely-leader}
- * @param place where that is, for messages
+ * The unparsed files of one lesson.
+ * @param folder the directory name: {@code 09-lonely-leader}
+ * @param place its location, for messages
  */
 public record Draft(String folder, String place, Map<String, String> files) {
-    /** What the machine reads. */
+    /**
+ * The lesson definition.
+ */
     public static final String RULES = "lesson.yaml";
 
-    /** What people read. */
+    /**
+ * The text that learners read.
+ */
     public static final String TEXT = "text.md";
 
-    /** The names of folders. */
+    /**
+ * The pattern of directory names.
+ */
     public static final String FOLDER = "[a-z0-9]+(-[a-z0-9]+)*";
 
     /** The names of files: those two, and translations such as {@code text.de.md}. */
@@ -42,17 +47,18 @@ public record Draft(String folder, String place, Map<String, String> files) {
         return folder.replaceFirst("^[0-9]+-", "");
     }
 
-    /** The same with one text only: the one in this language, if it is there. */
+    /**
+ * Returns a copy with a single text, in this language if available.
+ */
     public Draft in(String language) {
         var text = files.getOrDefault("text.%s.md".formatted(language), file(TEXT));
         return new Draft(folder, place, Map.of(RULES, file(RULES), TEXT, text));
     }
 
     /**
-     * Reads it; translations, too, must fit.
-     *
-     * @throws BadLesson at the first mistake
-     */
+ * Parses the lesson and validates its translations.
+ * @throws BadLesson at the first error
+ */
     public Lesson read() {
         var root = Part.root(place + "/" + RULES, file(RULES));
         root.allow(OF_LESSON);
@@ -106,7 +112,7 @@ public record Draft(String folder, String place, Map<String, String> files) {
             var part = all.get(name);
             part.allow(List.of("ran", "said"));
             if (!part.get("said").text().contains(Learned.GAP)) {
-                throw part.get("said").wrong("write {} where the word stands");
+                throw part.get("said").wrong("write {} in place of the value to capture");
             }
             learned.put(name, new Learned(part.get("ran").text(), part.get("said").text()));
         }

@@ -6,7 +6,9 @@ import java.util.regex.Pattern;
 import turtlelab.classroom.lesson.Line;
 import turtlelab.classroom.lesson.check.Call;
 
-/** Reads lines of solutions: commands of labctl that act on the lab and start no other program. */
+/**
+ * A parser for solution lines: labctl commands that act on the lab and start no other program.
+ */
 final class Lines {
     private static final List<String> VERBS =
             List.of(
@@ -16,7 +18,9 @@ final class Lines {
                             .split(" ", -1));
     private static final List<String> SERVICES = List.of("dns serve", "discovery serve");
 
-    /** Commands of etcdctl that run a program, never end, or write files. */
+    /**
+ * The etcdctl commands that run a program, never exit, or write files.
+ */
     private static final Set<String> OF_CTL =
             Set.of("lock", "elect", "watch", "exec-watch", "make-mirror", "snapshot");
 
@@ -56,11 +60,11 @@ final class Lines {
     private static Line.Run run(Part part, boolean fails, String input) {
         var words = words(part);
         if (SERVICES.stream().anyMatch(String.join(" ", words)::startsWith)) {
-            throw part.wrong("this never ends: put it under 'serve' of the start");
+            throw part.wrong("this command never exits: put it under 'serve' in 'start'");
         }
         var refused = Call.beforeKeys(words).stream().filter(OF_CTL::contains).findFirst();
         if (words.getFirst().equals("ctl") && refused.isPresent()) {
-            throw part.wrong("'%s' may reach beyond the lab: do without".formatted(refused.get()));
+            throw part.wrong("'%s' may reach beyond the lab and is not allowed: remove it".formatted(refused.get()));
         }
         return new Line.Run(words, fails, input);
     }
@@ -83,7 +87,7 @@ final class Lines {
             throw part.wrong("a line is a command of labctl, such as `labctl kill leader`");
         }
         if (!VERBS.contains(words.get(1))) {
-            throw part.wrong(BadLesson.unknown("verb for a lesson", words.get(1), VERBS));
+            throw part.wrong(BadLesson.unknown("command for a lesson", words.get(1), VERBS));
         }
         if (words.stream().anyMatch(it -> it.matches("--(lab|seat)(=.*)?"))) {
             throw part.wrong("a lesson acts on the learner's lab: leave out --lab and --seat");

@@ -22,8 +22,7 @@ import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Lessons in one file: a ZIP of their folders, with a list of digests as {@code sha256sum} writes
- * it. It is read in memory and never unpacked, so no name in it becomes a path.
+ * A ZIP archive of lesson directories, with digests in {@code sha256sum} format. It is read in memory and never extracted, so no entry name becomes a path.
  */
 public final class Pack {
     static final String DIGESTS = "SHA256SUMS";
@@ -33,10 +32,9 @@ public final class Pack {
     private Pack() {}
 
     /**
-     * The pack of these lessons; the same lessons give the same bytes.
-     *
-     * @throws BadLesson when one of them has a mistake, or they are too large
-     */
+ * Packs these lessons reproducibly.
+ * @throws BadLesson if one is invalid, or they are too large
+ */
     public static byte[] of(Shelf shelf) throws IOException {
         var files = new TreeMap<String, String>();
         for (var draft : shelf.drafts()) {
@@ -67,12 +65,12 @@ public final class Pack {
         var files = files(path);
         var digests = files.remove(DIGESTS);
         if (digests == null) {
-            throw refused(path, "it is no ZIP with a list of digests");
+            throw refused(path, "it is not a ZIP with a list of digests");
         }
         var listed = new HashSet<>(digests.lines().toList());
         for (var file : files.entrySet()) {
             if (!listed.remove(sum(file))) {
-                throw refused(path, file.getKey() + " is not what was packed");
+                throw refused(path, file.getKey() + " does not match its digest");
             }
         }
         if (!listed.isEmpty()) {
@@ -97,7 +95,7 @@ public final class Pack {
                 if (name.equals(DIGESTS) || Shelf.isOfALesson(name)) {
                     files.put(name, new String(bytes, UTF_8));
                 } else if (!name.matches(Draft.FOLDER + "/")) {
-                    throw refused(path, name.replaceAll("[^ -~]", "?") + " is no file of a lesson");
+                    throw refused(path, name.replaceAll("[^ -~]", "?") + " is not a lesson file");
                 }
             }
         } catch (ZipException | EOFException | IllegalArgumentException _) {

@@ -13,9 +13,8 @@ import turtlelab.join.yaml.TreeReader;
 import turtlelab.join.yaml.YamlTree;
 
 /**
- * A value of {@code lesson.yaml} that knows its line.
- *
- * @param learned the names in braces that this lesson has of its own
+ * A value in {@code lesson.yaml} with its line number.
+ * @param learned the placeholders that this lesson defines
  */
 record Part(String file, YamlTree tree, String place, JsonNode node, List<String> learned) {
 
@@ -57,7 +56,9 @@ record Part(String file, YamlTree tree, String place, JsonNode node, List<String
         return node.properties().stream().map(Map.Entry::getKey).toList();
     }
 
-    /** Refuses other keys than these. */
+    /**
+ * Rejects any other keys.
+ */
     void allow(List<String> known) {
         for (var key : keys()) {
             if (!known.contains(key)) {
@@ -69,7 +70,7 @@ record Part(String file, YamlTree tree, String place, JsonNode node, List<String
     private String unknown(String key, List<String> known) {
         return key.contains(" ") && !get(key).isThere()
                 ? "a comma ends the text before '%s': put that text in quotes".formatted(key)
-                : BadLesson.unknown("word here", key, known);
+                : BadLesson.unknown("key here", key, known);
     }
 
     List<Part> items() {
@@ -114,7 +115,7 @@ record Part(String file, YamlTree tree, String place, JsonNode node, List<String
         int number = text().matches("[0-9]{1,6}") ? Integer.parseInt(text()) : -1;
         if (number < least || number > most) {
             throw wrong(
-                    "%s: '%s' is no number from %d to %d".formatted(name(), text(), least, most));
+                    "%s: '%s' is not a number from %d to %d".formatted(name(), text(), least, most));
         }
         return number;
     }

@@ -8,9 +8,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import turtlelab.classroom.lesson.check.Names;
 
-/** A lesson's {@code text.md}: under a heading of its name, what there is to read of each step. */
+/**
+ * A lesson's parsed {@code text.md}, with one section per step.
+ */
 final class Prose {
-    /** Behind a step's name, the heading of what is read where there is no etcd. */
+    /**
+ * The heading suffix of a section that is shown if etcd is not installed.
+ */
     static final String RECORDED = " (recorded)";
 
     private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cf}&&[^\n\t\u200d]]");
@@ -22,7 +26,9 @@ final class Prose {
         this.file = file;
     }
 
-    /** Reads it, and refuses it unless it has a text for each of the steps and for nothing else. */
+    /**
+ * Parses the text, which must have a section for each step and no others.
+ */
     static Prose read(String file, String text, List<String> steps, List<String> learned) {
         var prose = new Prose(file);
         var lines = text.lines().toList();
@@ -56,7 +62,7 @@ final class Prose {
         }
         var section = new StringBuilder();
         if (sections.put(heading, section) != null) {
-            throw new BadLesson(file, line, "'# %s' stands twice: keep one".formatted(heading));
+            throw new BadLesson(file, line, "'# %s' appears twice: keep one".formatted(heading));
         }
         return section;
     }
@@ -67,7 +73,9 @@ final class Prose {
                 .filter(it -> !it.isEmpty());
     }
 
-    /** What is wrong with a text that a learner will see. */
+    /**
+ * Returns the first problem in a text that a learner will see.
+ */
     static Optional<String> flaw(String text, List<String> learned) {
         var hidden = UNPRINTABLE.matcher(text);
         if (hidden.find()) {
@@ -78,6 +86,6 @@ final class Prose {
         var known = Stream.concat(learned.stream(), Names.examples().stream()).toList();
         return Names.unknown(text, learned).stream()
                 .findFirst()
-                .map(name -> BadLesson.unknown("name for braces", name, known));
+                .map(name -> BadLesson.unknown("placeholder", name, known));
     }
 }

@@ -13,17 +13,18 @@ import java.util.TreeMap;
 import turtlelab.join.base.Reason;
 import turtlelab.join.base.SavedText;
 
-/** Lessons that belong together, in the order of their folders' names. */
+/**
+ * A collection of lessons, ordered by directory name.
+ */
 public record Shelf(List<Draft> drafts) {
     public Shelf {
         drafts = drafts.stream().sorted(Comparator.comparing(Draft::folder)).toList();
     }
 
     /**
-     * Those in a lesson's folder, in a folder of such folders, or in a pack.
-     *
-     * @throws BadLesson when there is none, or a file cannot be read
-     */
+ * Loads a lesson directory, a directory of those, or a pack.
+ * @throws BadLesson if there is no lesson, or a file cannot be read
+ */
     public static Shelf at(Path path) {
         try {
             var shelf = Files.isDirectory(path) ? inFolder(path) : Pack.read(path);
@@ -40,7 +41,9 @@ public record Shelf(List<Draft> drafts) {
         }
     }
 
-    /** Those among these files, whose names are {@code FOLDER/FILE}; others are passed over. */
+    /**
+ * Loads the lesson files named {@code FOLDER/FILE} and ignores the rest.
+ */
     public static Shelf of(String place, Map<String, String> files) {
         var folders = new HashMap<String, Map<String, String>>();
         files.forEach(
@@ -98,7 +101,9 @@ public record Shelf(List<Draft> drafts) {
         }
     }
 
-    /** The one of this name, of this folder, or of this number. */
+    /**
+ * Finds a lesson by name, directory or number.
+ */
     public Optional<Draft> find(String word) {
         var number = word.matches("[0-9]+") ? "0*" + word.replaceFirst("^0+", "") + "-.*" : "";
         return drafts.stream()
@@ -110,7 +115,9 @@ public record Shelf(List<Draft> drafts) {
                 .findFirst();
     }
 
-    /** The one behind the lesson of this name. */
+    /**
+ * Returns the lesson that follows the named one.
+ */
     public Optional<Draft> after(String name) {
         return drafts.stream().dropWhile(it -> !it.name().equals(name)).skip(1).findFirst();
     }

@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import turtlelab.classroom.lesson.Start;
 
-/** Reads start states. */
+/**
+ * A parser for the {@code start} section of a lesson.
+ */
 final class Starts {
     private static final int MOST_NODES = 9;
     private static final List<String> KEYS =
@@ -20,7 +22,7 @@ final class Starts {
         part.allow(KEYS);
         int nodes = part.get("nodes").ifThere(it -> it.number(0, MOST_NODES)).orElse(0);
         if (nodes == 0 && part.get("keys").isThere()) {
-            throw part.get("keys").wrong("keys need a cluster: say 'nodes: 3'");
+            throw part.get("keys").wrong("keys need a cluster: add 'nodes: 3'");
         }
         return new Start(
                 part.get("serve").items().stream().map(Lines::service).toList(),
@@ -30,7 +32,7 @@ final class Starts {
                 nodes,
                 waiting(part.get("waiting"), nodes),
                 part.get("keys").texts(),
-                part.get("leader").ifThere(it -> it.oneOf("node that runs", names(nodes))),
+                part.get("leader").ifThere(it -> it.oneOf("running node", names(nodes))),
                 Lines.all(part.get("then")));
     }
 
@@ -52,7 +54,7 @@ final class Starts {
                 throw node.wrong("a lesson has at most %d nodes".formatted(MOST_NODES));
             }
             if (!name.equals("turtle" + number)) {
-                throw node.wrong("nodes are counted through: call this one turtle" + number);
+                throw node.wrong("nodes are numbered consecutively: call this one turtle" + number);
             }
             for (var flag : node.keys()) {
                 if (!flag.matches("[a-z][a-z0-9-]*") || flag.matches(".*-(dir|file)")) {

@@ -1,4 +1,6 @@
-/** Lessons as files: folders and packs, refused by file and line. */
+/**
+ * Parsers for lesson directories and packs; errors name the file and line.
+ */
 @NullMarked
 package turtlelab.classroom.lesson.format;
 

@@ -1,16 +1,15 @@
 package turtlelab.classroom.lesson.progress;
 
 /**
- * Where a learner is in the lesson that runs. Times are milliseconds of the wall clock.
- *
+ * A learner's progress in the current lesson. Times are wall-clock milliseconds.
  * @param lesson its name
- * @param minutes what its author gives the whole of it
+ * @param minutes the author's estimate for the lesson
  * @param step from 1
- * @param began when the lesson was started, or reset
- * @param lastMet when a step was last met; else when the lesson began
+ * @param began when the lesson was started or reset
+ * @param lastMet when a step was last met, or else when the lesson began
  * @param attempts checks in this lesson
- * @param failedInARow checks that have failed since a step was last met
- * @param hints how many were asked for in this lesson
+ * @param failedInARow failed checks since a step was last met
+ * @param hints hints requested in this lesson
  */
 public record Progress(
         String lesson,
@@ -26,14 +25,15 @@ public record Progress(
     private static final long NOT_YET = Long.MAX_VALUE;
 
     /**
-     * What is forgotten when the next step begins.
-     *
-     * @param chosen the number of the predicted answer; 0 while there is none
-     * @param told whether the terminal has said how the step stands, so that {@code next} need not
-     */
+ * The state of the current step.
+ * @param chosen the number of the predicted answer; 0 if none
+ * @param told whether the step's result was printed, so that {@code next} need not print it
+ */
     public record AtStep(long began, boolean met, int hints, int chosen, boolean told) {}
 
-    /** Before the first step, whose lab is not there yet. */
+    /**
+ * Returns the progress before the first step's lab exists.
+ */
     public static Progress begin(String lesson, int minutes, int steps, long now) {
         return new Progress(lesson, minutes, 1, steps, now, now, 0, 0, 0, fresh());
     }
@@ -80,7 +80,9 @@ public record Progress(
                 step, hints, new AtStep(here.began(), met(), here.hints(), here.chosen(), true));
     }
 
-    /** Whether the step has its lab, and what happens counts. */
+    /**
+ * Whether the step's lab is ready, so that observations count.
+ */
     public boolean hasBegun() {
         return here.began() != NOT_YET;
     }

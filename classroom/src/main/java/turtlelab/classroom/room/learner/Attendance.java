@@ -6,7 +6,9 @@ import java.util.Optional;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.join.base.Clock;
 
-/** A learner's stay in a room: reports go out and notices come in, until the seat ends. */
+/**
+ * A learner's session in a room: it sends reports and receives notices until the seat ends.
+ */
 public final class Attendance {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration BETWEEN_LISTENS = Duration.ofMillis(500);
@@ -25,10 +27,9 @@ public final class Attendance {
     }
 
     /**
-     * Stays.
-     *
-     * @return why the seat has ended; empty when the learner has left, or joined anew
-     */
+ * Runs the session.
+ * @return why the seat ended; empty if the learner left or rejoined
+ */
     public Optional<String> attend(Membership membership, Line line) throws InterruptedException {
         var reporter = new Reporter(line, time);
         var listener = new Listener(line, learner, membership.mayReset());
@@ -61,7 +62,9 @@ public final class Attendance {
         return Optional.empty();
     }
 
-    /** While the room is gone only the reporter knocks. */
+    /**
+ * While the room is unreachable, only the reporter retries.
+ */
     private void listen(Listener listener, Reporter reporter) {
         try {
             while (true) {

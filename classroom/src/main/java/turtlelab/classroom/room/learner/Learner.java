@@ -2,14 +2,20 @@ package turtlelab.classroom.room.learner;
 
 import turtlelab.classroom.room.message.Message;
 
-/** All that a room can learn of a learner, and do to one. */
+/**
+ * The only interface through which a room observes or affects a learner.
+ */
 public interface Learner {
-    /** How far they are now. */
+    /**
+ * Returns the current progress.
+ */
     Message.At at();
 
     /** Shows one line, which is safe to print. */
     void tell(String line);
 
-    /** Begins the lesson anew; returns whether that worked. */
+    /**
+ * Restarts the lesson; returns whether that worked.
+ */
     boolean reset();
 }

@@ -13,27 +13,31 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Json;
 
 /**
- * A seat's line to its room. Nothing but a {@link Message} fits through it. Each call ends in a
- * refusal when the room says no, and in an {@link IOException} when it does not answer.
- *
- * @param token of the seat; empty before it has joined
+ * A seat's client for its room, which can send only a {@link Message}. Calls throw {@link Refusal} if the room rejects them, and {@link IOException} if it does not respond.
+ * @param token the seat's token; empty before joining
  */
 public record Line(Carrier carrier, String token) {
     public Ticket join(Message.Join join) throws IOException {
         return Wire.read(carry(join), Ticket.class);
     }
 
-    /** Waits for the teacher's notices behind this one; none after a while. */
+    /**
+ * Long-polls for the notices after this one; empty on timeout.
+ */
     public List<Notice> listen(long after) throws IOException {
         return Wire.read(carry(new Message.Listen(after)), Notice.Batch.class).notices();
     }
 
-    /** Sends one whose answer says nothing. */
+    /**
+ * Sends a message and ignores the response.
+ */
     public void tell(Message message) throws IOException {
         var _ = carry(message);
     }
 
-    /** The same for one that may meet the seat's own reports, and be one too many just then. */
+    /**
+ * Sends a message, retrying once if the seat's own reports exhausted the rate limit.
+ */
     public void insist(Message message, Clock time) throws IOException, InterruptedException {
         try {
             tell(message);

@@ -6,10 +6,12 @@ import turtlelab.classroom.room.message.Notice;
 import turtlelab.classroom.room.message.Words;
 import turtlelab.classroom.web.Refusal;
 
-/** Takes the teacher's notices, each once, and does what the learner has agreed to. */
+/**
+ * A listener that handles each teacher's notice once, as far as the learner has consented.
+ */
 final class Listener {
     // The learner reads these as the teacher's words.
-    private static final String ASKED = "Please begin this lesson anew: `labctl lesson reset`.";
+    private static final String ASKED = "Please restart this lesson: `labctl lesson reset`.";
     private static final String DONE = "I have reset this lesson for you.";
     private static final String FAILED =
             "I could not reset this lesson for you. Please try `labctl lesson reset`.";
@@ -25,7 +27,9 @@ final class Listener {
         this.mayReset = mayReset;
     }
 
-    /** Waits once; returns whether the room has answered. */
+    /**
+ * Polls once; returns whether the room responded.
+ */
     boolean listen() {
         try {
             line.listen(last).forEach(this::take);
@@ -48,7 +52,9 @@ final class Listener {
         }
     }
 
-    /** Not a lesson that the learner has gone on to meanwhile. */
+    /**
+ * Ignored if the learner has moved on to another lesson.
+ */
     private void reset(String lesson) {
         if (!lesson.isEmpty() && lesson.equals(learner.at().lesson())) {
             learner.tell(!mayReset ? ASKED : learner.reset() ? DONE : FAILED);

@@ -11,11 +11,10 @@ import turtlelab.classroom.web.Refusal;
 import turtlelab.join.base.Clock;
 
 /**
- * What a learner has agreed to by joining.
- *
+ * A learner's seat and the consent given by joining.
  * @param name empty for none
- * @param mayReset whether the teacher's reset is done without asking
- * @param joined in milliseconds of the wall clock
+ * @param mayReset whether the teacher's reset runs without asking
+ * @param joined wall-clock milliseconds
  */
 public record Membership(
         String address, Ticket ticket, String name, boolean mayReset, long joined) {
@@ -28,7 +27,9 @@ public record Membership(
         return Instant.ofEpochMilli(joined).plus(LIFE);
     }
 
-    /** Says goodbye; returns whether the room knows that the seat has ended. */
+    /**
+ * Leaves the room; returns whether the room knows that the seat has ended.
+ */
     public boolean leave(Message.Leave leave, Clock time) throws InterruptedException {
         try {
             line().insist(leave, time);

@@ -9,8 +9,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
 /**
- * Tells the room how far the learner is: on change, and every five seconds. A room that is gone is
- * tried every ten seconds for a minute, then every minute; it gets the present state, no backlog.
+ * A reporter that sends the learner's progress on change and every five seconds. An unreachable room is retried every ten seconds for a minute, then every minute; it gets the current state, no backlog.
  */
 final class Reporter {
     private static final Duration BEAT = Duration.ofSeconds(5);
@@ -30,7 +29,9 @@ final class Reporter {
         due = Deadline.in(Duration.ZERO, time);
     }
 
-    /** Whether the room has answered the last report. */
+    /**
+ * Whether the room acknowledged the last report.
+ */
     boolean isHeard() {
         return failures == 0;
     }

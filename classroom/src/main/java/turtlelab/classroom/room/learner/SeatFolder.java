@@ -6,9 +6,13 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.classroom.room.message.PrivateFile;
 
-/** What a learner's machine remembers of its room. */
+/**
+ * The directory in which a learner's machine stores its room state.
+ */
 public record SeatFolder(Path path) {
-    /** Since when the room has not answered. */
+    /**
+ * The time since which the room has been unreachable.
+ */
     record Silence(long since) {}
 
     public Optional<Membership> membership() {
@@ -20,7 +24,9 @@ public record SeatFolder(Path path) {
         silence().delete();
     }
 
-    /** Since when the room has not answered; empty while it does. */
+    /**
+ * Returns when the room became unreachable; empty while it responds.
+ */
     public Optional<Instant> silentSince() {
         return silence().first(Silence.class).map(it -> Instant.ofEpochMilli(it.since()));
     }

@@ -5,21 +5,24 @@ import java.time.Duration;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.join.base.Http;
 
-/** Takes one request to a room. */
+/**
+ * A transport for requests to a room.
+ */
 public interface Carrier {
     /** How long a room keeps a listener waiting at most. */
     Duration LONG_POLL = Duration.ofSeconds(20);
 
     /**
-     * Sends, and waits for the answer's JSON.
-     *
-     * @param token empty for none
-     * @throws Refusal when the room says no
-     * @throws IOException when it does not answer
-     */
+ * Sends a request and returns the JSON response.
+ * @param token empty for none
+ * @throws Refusal if the room rejects it
+ * @throws IOException if the room does not respond
+ */
     String carry(String path, String token, String json) throws IOException;
 
-    /** By HTTP, past every proxy, and without following a redirect. */
+    /**
+ * Returns an HTTP transport that uses no proxy and follows no redirect.
+ */
     static Carrier to(RoomAddress room) {
         return (path, token, json) -> {
             var request = Http.Request.postJson(room.url() + path, json);

@@ -4,27 +4,36 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import turtlelab.classroom.event.WireNames;
 import turtlelab.classroom.web.Refusal;
 
-/** All that leaves a learner's machine. Each is the JSON of one POST to its path. */
+/**
+ * A message to the room, sent as the JSON of one POST. Nothing else leaves a learner's machine.
+ */
 public sealed interface Message {
-    /** The most that the JSON of one may weigh. */
+    /**
+ * The size limit of a message's JSON.
+ */
     int MOST_BYTES = 4096;
 
-    /** The status for a seat that has left, was dismissed or is forgotten: it must join anew. */
+    /**
+ * The status for a seat that has left, was dismissed or has expired: it must rejoin.
+ */
     int UNSEATED = 410;
 
-    /** The status for one message too many: it may be sent again in a moment. */
+    /**
+ * The status for a rate-limited message, which may be retried shortly.
+ */
     int TOO_OFTEN = 429;
 
-    /** Where messages of a kind go. */
+    /**
+ * Returns the URL path for a message type.
+ */
     static String path(Class<? extends Message> kind) {
         return "/seat/" + WireNames.of(kind);
     }
 
     /**
-     * Asks for a seat, and is answered by a {@link Ticket}.
-     *
-     * @param name empty for none
-     */
+ * A request for a seat; the response is a {@link Ticket}.
+ * @param name empty for none
+ */
     @JsonTypeName("join")
     record Join(String code, String name) implements Message {
         public Join {
@@ -67,7 +76,9 @@ public sealed interface Message {
             return new At("", 0, false, 0, 0, 0, version);
         }
 
-        /** The same at another time. */
+        /**
+ * Returns a copy with another elapsed time.
+ */
         public At after(int otherSeconds) {
             return new At(lesson, step, met, attempts, hints, otherSeconds, version);
         }

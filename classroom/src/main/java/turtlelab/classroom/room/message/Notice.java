@@ -3,10 +3,9 @@ package turtlelab.classroom.room.message;
 import java.util.List;
 
 /**
- * What the teacher sends to a seat.
- *
- * @param number higher than all before it, also after a restart of the room
- * @param text what is said, or the lesson to reset
+ * A notice from the teacher to a seat.
+ * @param number strictly increasing, also across restarts of the room
+ * @param text the message, or the lesson to reset
  */
 public record Notice(long number, Kind kind, String text) {
     public Notice {
@@ -19,6 +18,8 @@ public record Notice(long number, Kind kind, String text) {
         RESET
     }
 
-    /** The answer to a seat that listens; empty when the teacher has been silent for a while. */
+    /**
+ * The response to a long poll; empty on timeout.
+ */
     public record Batch(List<Notice> notices) {}
 }

@@ -12,9 +12,13 @@ import java.util.stream.Collectors;
 import turtlelab.join.base.Json;
 import turtlelab.join.text.WholeFile;
 
-/** Records as JSON lines, in a file that only its owner reads and that changes in one step. */
+/**
+ * A JSON-lines file that only its owner can read and that is replaced atomically.
+ */
 public record PrivateFile(Path path) {
-    /** Puts these in the place of what was there. */
+    /**
+ * Replaces the content with these records.
+ */
     public void write(List<?> records) {
         try {
             Files.createDirectories(path.toAbsolutePath().resolveSibling(""));
@@ -25,7 +29,9 @@ public record PrivateFile(Path path) {
         }
     }
 
-    /** The lines that are whole records of this kind; none where there is no file. */
+    /**
+ * Returns the valid records of this type; none if the file is missing.
+ */
     public <T> List<T> all(Class<T> kind) {
         try {
             return new String(Files.readAllBytes(path), StandardCharsets.UTF_8)

@@ -11,9 +11,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import turtlelab.classroom.web.Refusal;
 
-/** Where a room is: on this machine or in the local network, and nowhere else. */
+/**
+ * The address of a room, restricted to this machine or the local network.
+ */
 public record RoomAddress(InetAddress host, int port) {
-    /** Where an address names no port. */
+    /**
+ * The port of an address that names none.
+ */
     public static final int USUAL_PORT = 7380;
 
     private static final Pattern FORM =
@@ -23,7 +27,7 @@ public record RoomAddress(InetAddress host, int port) {
         if (!isLocal(host)) {
             throw new Refusal(
                     403,
-                    "%s is no address of a local network: use the teacher's private address"
+                    "%s is not a local network address: use the teacher's private address"
                             .formatted(host.getHostAddress()));
         }
     }
@@ -49,11 +53,13 @@ public record RoomAddress(InetAddress host, int port) {
             var numbers = local.orElse(found.getFirst()).getAddress();
             return new RoomAddress(InetAddress.getByAddress(numbers), port);
         } catch (UnknownHostException _) {
-            throw wrong(text, "no such host; use the numbers on the teacher's screen");
+            throw wrong(text, "no such host; use the IP address on the teacher's screen");
         }
     }
 
-    /** Loopback, the private ranges and what a link gives itself, all of IPv4. */
+    /**
+ * Whether it is an IPv4 loopback, private or link-local address.
+ */
     public static boolean isLocal(InetAddress address) {
         return address instanceof Inet4Address
                 && (address.isLoopbackAddress()
@@ -95,7 +101,9 @@ public record RoomAddress(InetAddress host, int port) {
         return "http://" + host.getHostAddress() + ":" + port;
     }
 
-    /** As short as people may type it. */
+    /**
+ * Omits the default port.
+ */
     @Override
     public String toString() {
         return host.getHostAddress() + (port == USUAL_PORT ? "" : ":" + port);

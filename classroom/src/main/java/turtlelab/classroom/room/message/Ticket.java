@@ -1,9 +1,8 @@
 package turtlelab.classroom.room.message;
 
 /**
- * A seat in a room.
- *
- * @param token whoever has it speaks for the seat
+ * The credentials of a seat in a room.
+ * @param token the seat's bearer token
  */
 public record Ticket(int seat, String token) {
     @Override

@@ -10,7 +10,9 @@ import java.util.Optional;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.join.base.Json;
 
-/** The room's records from JSON. A missing field is refused, a field of a later version ignored. */
+/**
+ * A JSON parser for the room's records. It rejects missing fields and ignores unknown ones.
+ */
 public final class Wire {
     private static final JsonMapper JSON =
             JsonMapper.builder()
@@ -22,10 +24,9 @@ public final class Wire {
     private Wire() {}
 
     /**
-     * Reads one.
-     *
-     * @throws Refusal when the text is none of this kind, or breaks a limit
-     */
+ * Parses a record.
+ * @throws Refusal if the text is malformed or exceeds a limit
+ */
     public static <T> T read(String text, Class<T> kind) {
         return read(Json.read(text), kind);
     }
@@ -42,7 +43,9 @@ public final class Wire {
         }
     }
 
-    /** The same for a stored line, which is left out when it is damaged. */
+    /**
+ * Parses a stored line; empty if it is damaged.
+ */
     public static <T> Optional<T> readIfWhole(String text, Class<T> kind) {
         try {
             return Optional.of(read(text, kind));
@@ -53,6 +56,6 @@ public final class Wire {
 
     private static Refusal malformed() {
         return new Refusal(
-                400, "this is no message of a room: use the same version of labctl on both sides");
+                400, "malformed room message: use the same version of labctl on both sides");
     }
 }

@@ -3,16 +3,17 @@ package turtlelab.classroom.room.message;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.join.text.Printable;
 
-/** What people type into a room: bounded when it comes in, harmless where it is shown. */
+/**
+ * Length limits and escaping for the text that users type into a room.
+ */
 public final class Words {
     private Words() {}
 
     /**
-     * The text without the space around it.
-     *
-     * @param what names it in the refusal
-     * @throws Refusal when it has more characters than this
-     */
+ * Strips the text and checks its length.
+ * @param what its name in the error
+ * @throws Refusal if it is too long
+ */
     public static String atMost(int most, String what, String text) {
         var stripped = text.strip();
         int length = stripped.codePointCount(0, stripped.length());
@@ -23,7 +24,9 @@ public final class Words {
         return stripped;
     }
 
-    /** One line that cannot steer a terminal or turn its neighbours round. */
+    /**
+ * Escapes control and bidirectional characters, giving one printable line.
+ */
     public static String visible(String text) {
         return Printable.spelt(text);
     }

@@ -1,4 +1,6 @@
-/** All that learners and their teacher tell each other, with its limits. */
+/**
+ * The messages between learners and their teacher, with their limits.
+ */
 @NullMarked
 package turtlelab.classroom.room.message;
 

@@ -2,7 +2,9 @@ package turtlelab.classroom.room.roll;
 
 import java.time.Duration;
 
-/** So many at once, then one for each pause. Times are milliseconds. */
+/**
+ * A token bucket that allows a burst, then one request per interval. Times are milliseconds.
+ */
 final class Allowance {
     private final long pause;
     private final long most;
@@ -21,7 +23,9 @@ final class Allowance {
         return saved >= pause;
     }
 
-    /** Uses one up, if one is left. */
+    /**
+ * Takes a token, if one is available.
+ */
     boolean take(long now) {
         boolean isLeft = isLeft(now);
         saved -= isLeft ? pause : 0;

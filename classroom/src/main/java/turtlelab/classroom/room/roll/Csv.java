@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** The roll for a spreadsheet, as RFC 4180 has it. */
+/**
+ * An RFC 4180 export of the roster.
+ */
 public final class Csv {
     private static final String HEAD = "seat,name,lesson,step,minutes,attempts,hints\r\n";
 

@@ -3,12 +3,11 @@ package turtlelab.classroom.room.roll;
 import turtlelab.classroom.room.message.Message.At;
 
 /**
- * All that is known and stored of one seat. Times are milliseconds of the teacher's clock.
- *
- * @param digest of its token, which itself is not stored
- * @param settled how many of its attempts came before the last step was met
- * @param heard when it said {@code at}
- * @param farewell why it has left; empty while it has not
+ * The stored state of one seat. Times are milliseconds of the teacher's clock.
+ * @param digest the digest of its token, which itself is not stored
+ * @param settled the number of attempts before the last step was met
+ * @param heard when {@code at} was received
+ * @param farewell why it left; empty until then
  */
 record Entry(
         int seat,

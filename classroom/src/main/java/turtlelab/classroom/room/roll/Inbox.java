@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.classroom.room.message.Notice;
 
-/** What the teacher has sent to one seat and the seat has not confirmed. */
+/**
+ * A queue of the notices that one seat has not acknowledged.
+ */
 final class Inbox {
     private static final int MOST = 20;
 
@@ -31,7 +33,9 @@ final class Inbox {
         deliver(now);
     }
 
-    /** The next notices. A seat has one listener: the one before is sent away with none. */
+    /**
+ * Returns the next notices. A seat has one listener; the previous one completes empty.
+ */
     CompletableFuture<List<Notice>> listen(long after, long now) {
         release();
         listener = new CompletableFuture<>();

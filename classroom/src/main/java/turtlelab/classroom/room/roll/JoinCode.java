@@ -11,11 +11,12 @@ import turtlelab.classroom.room.message.Message;
 import turtlelab.classroom.web.Refusal;
 
 /**
- * The code on the teacher's screen, and how often it may be missed. There are 887 million codes,
- * and all callers together get one guess a second: a day of guessing wins once in 10,000 times.
+ * A room's join code, with rate limits on wrong guesses. There are 887 million codes, and all callers together get one guess a second: a day of guessing succeeds once in 10,000 times.
  */
 final class JoinCode {
-    /** None that looks like another from the last row. */
+    /**
+ * Omits characters that look alike from a distance.
+ */
     private static final String LETTERS = "23456789ABCDEFGHJKMNPQRSTUVWXYZ";
 
     private static final int HALF = 3;
@@ -39,7 +40,9 @@ final class JoinCode {
         return code;
     }
 
-    /** Who has no guess left is refused with the right code, too; else nothing would be bounded. */
+    /**
+ * A rate-limited caller is refused even with the right code; otherwise guessing would be unbounded.
+ */
     void pass(InetAddress caller, String given, long now) {
         var own = ofEach.getOrDefault(caller, new Allowance(10, Duration.ofSeconds(5)));
         if (!own.isLeft(now) || !ofAll.isLeft(now)) {

@@ -1,9 +1,8 @@
 package turtlelab.classroom.room.roll;
 
 /**
- * What the teacher's own copy of a lesson tells of it.
- *
- * @param minutes what its author gives the whole of it
+ * The length of a lesson, from the teacher's copy.
+ * @param minutes the author's estimate
  */
 public record Plan(int minutes, int steps) {
     /** For a lesson that only the learner has. */

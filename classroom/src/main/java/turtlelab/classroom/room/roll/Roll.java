@@ -15,9 +15,13 @@ import turtlelab.classroom.room.roll.Seats.Seat;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.classroom.web.Token;
 
-/** Who is in the room and how far. Each call is done whole, or ends in a {@link Refusal}. */
+/**
+ * The roster of a room's learners and their progress. Each call is atomic, or throws {@link Refusal}.
+ */
 public final class Roll {
-    /** Stands for all seats where a call takes the number of one. */
+    /**
+ * The seat number that addresses all seats.
+ */
     public static final int EVERYBODY = 0;
 
     private final Store store;
@@ -28,10 +32,9 @@ public final class Roll {
     private long lastNotice;
 
     /**
-     * The roll as it was stored, with its code; else an empty one with a new code.
-     *
-     * @param lessons those that the teacher has, by name
-     */
+ * Loads the stored roster and its code, or creates an empty one with a new code.
+ * @param lessons the teacher's lessons, by name
+ */
     public Roll(
             Store store, Map<String, Plan> lessons, InstantSource clock, RandomGenerator chance) {
         this.store = store;
@@ -47,7 +50,9 @@ public final class Roll {
         return code.code();
     }
 
-    /** Gives a seat; who comes with the token of one keeps it. */
+    /**
+ * Assigns a seat; a caller with a seat's token keeps that seat.
+ */
     public synchronized Ticket join(InetAddress caller, String token, Message.Join join) {
         long now = clock.millis();
         code.pass(caller, join.code(), now);
@@ -106,12 +111,14 @@ public final class Roll {
         return meant.size();
     }
 
-    /** Asks one seat to begin its lesson anew. */
+    /**
+ * Asks one seat to restart its lesson.
+ */
     public synchronized void reset(int number) {
         var seat = seats.taken(number);
         var state = row(seat.entry).state();
         if (state == Row.State.AWAY || state == Row.State.IDLE) {
-            var why = state == Row.State.AWAY ? "is away" : "has begun no lesson";
+            var why = state == Row.State.AWAY ? "is away" : "has not started a lesson";
             throw new Refusal(409, "seat %d %s: send a message instead".formatted(number, why));
         }
         seat.inbox.add(notice(Notice.Kind.RESET, seat.entry.at().lesson()), clock.millis());
@@ -139,14 +146,18 @@ public final class Roll {
         return seats.entries().stream().map(this::row).sorted(Row.BY_NEED).toList();
     }
 
-    /** Forgets the seats that were not heard for a day, and stores the others. */
+    /**
+ * Evicts the seats that have not reported for a day, and stores the others.
+ */
     public synchronized void keep() {
         long now = clock.millis();
         seats.forgetUnheardSince(now - Store.KEPT.toMillis());
         store.write(new Store.Head(code(), now), seats.entries());
     }
 
-    /** Lets all who wait for notices go. */
+    /**
+ * Completes all pending long polls.
+ */
     public synchronized void releaseListeners() {
         seats.taken().forEach(it -> it.inbox.release());
     }

@@ -30,7 +30,9 @@ public record Row(
         String question,
         String version) {
 
-    /** Raised hands by their turn, then who is stuck, the longest first; the others by seat. */
+    /**
+ * Raised hands in order, then stuck seats, longest first; the rest by seat number.
+ */
     static final Comparator<Row> BY_NEED =
             Comparator.comparing((Row it) -> !it.hand)
                     .thenComparingLong(it -> -it.handSeconds)
@@ -38,17 +40,23 @@ public record Row(
                     .thenComparingLong(it -> it.state == State.STUCK ? -it.seconds : 0)
                     .thenComparingInt(Row::seat);
 
-    /** Four messages have not come. */
+    /**
+ * Four missed heartbeats.
+ */
     private static final Duration AWAY = Duration.ofSeconds(20);
 
     private static final int FAILED_CHECKS = 3;
 
-    /** How a seat does, the most urgent first. */
+    /**
+ * The state of a seat, most urgent first.
+ */
     public enum State {
         STUCK,
         WORKING,
         DONE,
-        /** No lesson is begun. */
+        /**
+ * No lesson has been started.
+ */
         IDLE,
         AWAY,
         LEFT;
@@ -89,7 +97,7 @@ public record Row(
             return new Verdict(State.LEFT, entry.farewell());
         }
         if (silence.compareTo(AWAY) > 0) {
-            return new Verdict(State.AWAY, "not heard for " + length(silence.toSeconds()));
+            return new Verdict(State.AWAY, "no contact for " + length(silence.toSeconds()));
         }
         return atWork(entry, plan);
     }
@@ -110,7 +118,9 @@ public record Row(
                 : new Verdict(State.WORKING, "");
     }
 
-    /** Seconds as people say them: {@code 40 s}, {@code 12 min}. */
+    /**
+ * Formats a duration: {@code 40 s}, {@code 12 min}.
+ */
     public static String length(long seconds) {
         return seconds < 60 ? seconds + " s" : seconds / 60 + " min";
     }

@@ -17,7 +17,9 @@ final class Seats {
 
     private static final Duration BETWEEN_MESSAGES = Duration.ofMillis(500);
 
-    /** One of them, with what is not stored. */
+    /**
+ * A seat with its transient state.
+ */
     static final class Seat {
         final Inbox inbox = new Inbox();
         final Allowance messages = new Allowance(2, BETWEEN_MESSAGES);
@@ -31,7 +33,9 @@ final class Seats {
 
     private final TreeMap<Integer, Seat> byNumber = new TreeMap<>();
 
-    /** Tokens are compared by this, so the time of a comparison tells nothing about them. */
+    /**
+ * Tokens are compared by digest, so timing reveals nothing about them.
+ */
     static String digest(String token) {
         try {
             var bytes = token.getBytes(StandardCharsets.UTF_8);
@@ -45,7 +49,9 @@ final class Seats {
         byNumber.put(entry.seat(), new Seat(entry));
     }
 
-    /** The number for a newcomer. In a full room the row of one who has left makes way. */
+    /**
+ * Returns the next seat number. A full room evicts the oldest seat that has left.
+ */
     int makeRoom() {
         int next = byNumber.isEmpty() ? 1 : byNumber.lastKey() + 1;
         if (byNumber.size() >= MOST) {

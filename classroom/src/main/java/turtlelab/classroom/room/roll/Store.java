@@ -7,9 +7,13 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.classroom.room.message.PrivateFile;
 
-/** Where a roll outlives its server: a line for the room, then one for each seat. */
+/**
+ * The persistent store of a roster: one line for the room, then one per seat.
+ */
 public final class Store {
-    /** How long a seat is kept after it was last heard. */
+    /**
+ * How long a seat is kept after its last report.
+ */
     static final Duration KEPT = Duration.ofHours(24);
 
     /** The first line. */

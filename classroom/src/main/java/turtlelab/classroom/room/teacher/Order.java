@@ -7,13 +7,19 @@ import turtlelab.classroom.room.roll.Csv;
 import turtlelab.classroom.room.roll.Roll;
 import turtlelab.classroom.room.roll.Row;
 
-/** What the teacher can ask of the room, by the page or by a terminal. */
+/**
+ * A command from the teacher's page or terminal to the room.
+ */
 public sealed interface Order {
-    /** All kinds; each has the path of its name. */
+    /**
+ * All command types; the URL path of each is its name.
+ */
     List<Class<? extends Order>> KINDS =
             List.of(Show.class, Export.class, Say.class, Reset.class, Lower.class, Dismiss.class);
 
-    /** Does it; returns the answer. */
+    /**
+ * Executes the command and returns the response.
+ */
     Object carryOut(Roll roll, String address);
 
     /** The last part of its path. */
@@ -24,13 +30,19 @@ public sealed interface Order {
     /** The room at one moment, and how to join it. */
     record Shown(String address, String code, List<Row> seats) {}
 
-    /** The roll for a spreadsheet. */
+    /**
+ * The roster as CSV.
+ */
     record Exported(String csv) {}
 
-    /** How many seats an order has met. */
+    /**
+ * The number of seats that a command affected.
+ */
     record Done(int seats) {}
 
-    /** Asks for the roll. */
+    /**
+ * Requests the roster.
+ */
     @JsonTypeName("show")
     record Show() implements Order {
         @Override
@@ -39,7 +51,9 @@ public sealed interface Order {
         }
     }
 
-    /** Asks for it as CSV. */
+    /**
+ * Requests the roster as CSV.
+ */
     @JsonTypeName("export")
     record Export() implements Order {
         @Override
@@ -57,7 +71,9 @@ public sealed interface Order {
         }
     }
 
-    /** Asks one seat to begin its lesson anew. */
+    /**
+ * Asks one seat to restart its lesson.
+ */
     @JsonTypeName("reset")
     record Reset(int seat) implements Order {
         @Override

@@ -11,7 +11,9 @@ import turtlelab.classroom.room.roll.Store;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.join.base.Json;
 
-/** The teacher's files, and through them the way from a terminal to the room that is open. */
+/**
+ * The teacher's directory, through which a terminal finds and calls the open room.
+ */
 public record RoomFolder(Path path) {
     /** Where the room listens, and the key that it takes from a terminal. */
     record Open(String address, String key) {}
@@ -32,17 +34,16 @@ public record RoomFolder(Path path) {
     public Optional<Order.Shown> show() {
         try {
             return give(new Order.Show(), Order.Shown.class);
-        } catch (Refusal _) { // ours was killed, and another has its port now
+        } catch (Refusal _) { // our server was killed, and another one has its port
             return Optional.empty();
         }
     }
 
     /**
-     * Gives an order.
-     *
-     * @return empty when the room is closed
-     * @throws Refusal when the room says no
-     */
+ * Sends a command.
+ * @return empty if the room is closed
+ * @throws Refusal if the room rejects it
+ */
     public <T> Optional<T> give(Order order, Class<T> answer) {
         return open().first(Open.class)
                 .flatMap(open -> carry(open, order))

@@ -21,11 +21,9 @@ import turtlelab.classroom.web.Token;
 import turtlelab.join.base.Json;
 
 /**
- * Who may ask what: seats send messages, the page and the teacher's labctl give orders. Even
- * reading the roll is an order, since on a shared machine the learners reach loopback too.
- *
- * @param key of the teacher's labctl
- * @param used is told of each request that was granted
+ * The room's routes: seats send messages, and the teacher's page and labctl send commands. Even reading the roster needs authorization, since learners on a shared machine reach loopback too.
+ * @param key the token of the teacher's labctl
+ * @param used called for each successful request
  */
 record RoomRoutes(Roll roll, Token key, Runnable used) {
     static final String TERMINAL = "/terminal/";
@@ -89,7 +87,9 @@ record RoomRoutes(Roll roll, Token key, Runnable used) {
         return http;
     }
 
-    /** A port that a router forwards lets others in, whatever its own address is. */
+    /**
+ * Checks the caller's address, since a router may forward outside traffic to a local port.
+ */
     private Routes.Change local(BiFunction<JsonNode, Context, Object> answer) {
         return (body, http) -> {
             if (!RoomAddress.isLocal(caller(http))) {

@@ -39,10 +39,9 @@ public final class RoomServer implements AutoCloseable {
     }
 
     /**
-     * Listens, on any free port if that is 0.
-     *
-     * @throws IOException with a sentence that names the cure, if it cannot listen there
-     */
+ * Starts listening; port 0 picks a free one.
+ * @throws IOException if it cannot listen; the message names the fix
+ */
     public static RoomServer open(RoomAddress where, Roll roll, RoomFolder folder, Clock time)
             throws IOException {
         var room = new RoomServer(where, roll, folder, time);
@@ -67,10 +66,9 @@ public final class RoomServer implements AutoCloseable {
     }
 
     /**
-     * Stores the roll again and again, until neither a seat nor the teacher has called for an hour.
-     *
-     * @param warning is told when storing begins to fail; the class goes on
-     */
+ * Saves the roster periodically, until there has been no request for an hour.
+ * @param warning called when saving starts to fail; the room stays open
+ */
     public void stayWhileUsed(Consumer<String> warning) throws InterruptedException {
         boolean isStored = true;
         while (time.since(lastUsed).compareTo(DESERTED) < 0) {

@@ -1,5 +1,5 @@
 // @ts-check
-// The sentence on top, and the corner that says how far the picture can be trusted.
+// The caption, and the indicator of connection state and display lag.
 
 /** @import { Scene } from "../scene.js" */
 /** @import { Stream } from "../stream.js" */
@@ -21,8 +21,8 @@ export class Headline {
     const { lab, caption } = scene.state;
     const count = lab?.nodes.length === 1 ? "1 turtle" : `${lab?.nodes.length} turtles`;
     write(byId("where"), lab ? `${count}, ${lab.engine}, ${lab.driver}` : "");
-    write(byId("caption"), caption || "Waiting for news of the lab.");
-    const [kind, text] = this.#standing(scene);
+    write(byId("caption"), caption || "Waiting for the lab's state.");
+    const [kind, text] = this.#status(scene);
     set(byId("corner"), { class: kind });
     write(byId("corner"), text);
     write(byId("lost"), this.#loss());
@@ -30,17 +30,17 @@ export class Headline {
   }
 
   /** @param {Scene} scene */
-  #standing({ live, time, now }) {
+  #status({ live, time, now }) {
     if (!live) return ["past", `${clockTime(time)}, ${Math.round((now - time) / 1000)} s ago`];
     if (this.#stream.lost || now === 0) return ["late", "not connected"];
     const late = this.#stream.late();
-    return late > LATE ? ["late", `${Math.ceil(late / 50) * 50} ms late`] : ["live", "live"];
+    return late > LATE ? ["late", `${Math.ceil(late / 50) * 50} ms lag`] : ["live", "live"];
   }
 
   #loss() {
     if (!this.#stream.lost) return "";
     const { since, why } = this.#stream.lost;
-    const news = since ? `No news since ${clockTime(since)}.` : "No news.";
-    return `${news} ${why || "The page goes on by itself when labctl view runs."}`;
+    const news = since ? `Disconnected since ${clockTime(since)}.` : "Disconnected.";
+    return `${news} ${why || "The page reconnects when labctl view runs."}`;
   }
 }

@@ -7,7 +7,7 @@ import { sameLink } from "../model/traffic.js";
 import { classes, shape } from "./pen.js";
 import { along, degrees, freeSpot, translate } from "./places.js";
 
-/** @typedef {{from: Point, to: Point, spot: Point}} Way with the spot for its sign */
+/** @typedef {{from: Point, to: Point, spot: Point}} Way with the position of its marker */
 
 /** Faults under which something still arrives. */
 const HINDERING = new Set(["delay", "bandwidth", "loss", "reset", "flap"]);
@@ -30,7 +30,7 @@ export function links(places, faults, wouldBeCut) {
       const way = { from: here, to: there, spot: freeSpot(here, there, [...places.values()]) };
       const drawn = maybe ? cut(way, SCISSORS, "maybe") : link(way, forth, back);
       const words = [...new Set([...forth, ...back])].map((fault) => fault.words).join("; ");
-      drawn.append(shape("title", {}, `${from} and ${to}: ${words || "whole"}`));
+      drawn.append(shape("title", {}, `${from} and ${to}: ${words || "no faults"}`));
       return drawn;
     }),
   );

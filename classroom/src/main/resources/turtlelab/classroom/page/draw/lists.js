@@ -53,31 +53,31 @@ function fill(id, lines, otherwise) {
 }
 
 /**
- * Changes that were not told may have hit any key, so older values are not known.
+ * Changes that were not listed may have hit any key, so older values are not known.
  * @param {(Key | Unlisted)[]} all the latest first
  */
 function latestKeys(all) {
   /** @type {Map<string, Key>} */
   const latest = new Map();
-  for (const told of all) {
-    if (told.type === "unlisted" && latest.size > 0) break;
-    if (told.type === "key" && !latest.has(told.key)) latest.set(told.key, told);
+  for (const event of all) {
+    if (event.type === "unlisted" && latest.size > 0) break;
+    if (event.type === "key" && !latest.has(event.key)) latest.set(event.key, event);
   }
   return [...latest.values()].filter(({ value }) => value !== undefined);
 }
 
-/** @param {Key} told */
+/** @param {Key} event */
 function key({ key, value = "", leased }) {
   const rest = leased ? `${value} (leased)` : value;
   return element("li", { title: `${key} = ${rest}` }, element("bdi", {}, key), " ", soft(rest));
 }
 
-/** @param {Key | Unlisted} told */
-function change(told) {
-  if (told.type === "unlisted") return element("li", { class: "soft" }, `and ${told.keys} more`);
-  const what = `${told.value === undefined ? "delete" : "put"} ${told.key}`;
-  const title = `revision ${told.revision}: ${what} ${told.value ?? ""}`;
-  return element("li", { title }, soft(String(told.revision)), " ", element("bdi", {}, what));
+/** @param {Key | Unlisted} event */
+function change(event) {
+  if (event.type === "unlisted") return element("li", { class: "soft" }, `and ${event.keys} more`);
+  const what = `${event.value === undefined ? "delete" : "put"} ${event.key}`;
+  const title = `revision ${event.revision}: ${what} ${event.value ?? ""}`;
+  return element("li", { title }, soft(String(event.revision)), " ", element("bdi", {}, what));
 }
 
 /** @param {string} text */

@@ -1,5 +1,5 @@
 // @ts-check
-// The logs as a table. Written, committed and applied are outline, filled and underlined.
+// The logs as a table. Appended, committed and applied are outline, filled and underlined.
 
 /** @import { Scene } from "../scene.js" */
 /** @import { Cell, Strip } from "../model/strips.js" */
@@ -8,13 +8,20 @@ import { COLUMNS, strips } from "../model/strips.js";
 import { changes, tint } from "./pen.js";
 
 const STAGES = {
-  missing: "not there",
-  untold: "not known",
-  written: "written",
-  doomed: "written, and will be replaced",
+  missing: "missing",
+  untold: "unknown",
+  written: "appended",
+  doomed: "conflicting, will be overwritten",
   committed: "committed",
   applied: "committed and applied",
 };
+
+/** Display names for the entry kinds whose wire value is not self-explanatory. */
+const KIND_NAMES = new Map([
+  ["compare", "hash check"],
+  ["name", "member attributes"],
+  ["members", "configuration change"],
+]);
 
 export class Logs {
   #changed = changes();
@@ -26,12 +33,12 @@ export class Logs {
     const count = (/** @type {number} */ many) =>
       element("td", { class: many >= needed ? "enough" : "" }, many > 0 ? String(many) : "");
     byId("logs").replaceChildren(
-      element("thead", {}, element("tr", {}, heading("col", "entry"), ...indexes.map(column))),
+      element("thead", {}, element("tr", {}, heading("col", "index"), ...indexes.map(column))),
       element("tbody", {}, ...rows.map(row)),
-      element("tfoot", {}, element("tr", {}, heading("row", "have it"), ...copies.map(count))),
+      element("tfoot", {}, element("tr", {}, heading("row", "replicas"), ...copies.map(count))),
     );
-    write(byId("logs-title"), `Logs, from entry ${indexes[0]}`);
-    write(byId("needed"), voters > 0 ? `${needed} of ${voters} must have it` : "");
+    write(byId("logs-title"), `Logs, from index ${indexes[0]}`);
+    write(byId("needed"), voters > 0 ? `quorum: ${needed} of ${voters}` : "");
   }
 }
 
@@ -43,7 +50,7 @@ function heading(scope, text) {
   return element("th", { scope }, text);
 }
 
-/** @param {number} index of which there is room for two digits; the title has all */
+/** @param {number} index only two digits fit; the title has the full index */
 function column(index) {
   const short = String(index).slice(-2);
   return element("th", { scope: "col", "aria-label": index }, short);
@@ -59,7 +66,8 @@ function row({ name, cells, instead }) {
 
 /** @param {Cell} cell */
 function cell({ index, stage, entry }) {
-  const what = entry ? `term ${entry.term}, ${entry.kind} ${entry.key ?? ""}`.trim() : "";
+  const kind = entry && (KIND_NAMES.get(entry.kind) ?? entry.kind);
+  const what = entry ? `term ${entry.term}, ${kind} ${entry.key ?? ""}`.trim() : "";
   const words = [what, STAGES[stage]].filter(Boolean).join(", ");
   const sign = stage === "untold" ? "?" : String(entry?.term ?? "");
   const box = element("span", { class: `entry ${stage}`, "aria-hidden": "true" }, sign);

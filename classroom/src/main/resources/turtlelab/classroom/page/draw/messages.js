@@ -1,5 +1,5 @@
 // @ts-check
-// Messages on their way: dots for heartbeats, boxes for entries, a sign for questions and answers.
+// Messages in flight: dots for heartbeats, boxes for entries, symbols for votes and responses.
 
 /** @import { Message } from "../model/events.js" */
 /** @import { Flight } from "../model/traffic.js" */
@@ -8,7 +8,7 @@ import { classes, set, shape, tint } from "./pen.js";
 import { along, translate } from "./places.js";
 
 /**
- * The first that fits the kind says how it looks; without a sign it bears its kind.
+ * The first matching pattern sets the style; without a sign the message shows its name.
  * @type {[RegExp, {sign?: string, radius: number}][]}
  */
 const LOOKS = [
@@ -23,13 +23,30 @@ const LOOKS = [
 ];
 const OTHER = { sign: "", radius: 6 };
 
+/** Raft's names for the message kinds on the wire. */
+const RPC_NAMES = new Map([
+  ["append", "AppendEntries"],
+  ["pre-vote", "PreVote"],
+  ["vote", "RequestVote"],
+  ["read", "ReadIndex"],
+  ["snapshot", "InstallSnapshot"],
+  ["take-over", "TimeoutNow"],
+]);
+
+/** @param {string} kind such as `vote-granted`, which is shown as `RequestVote granted` */
+function displayName(kind) {
+  const [rpc, result] = kind.split(/-(?=granted|accepted|refused|answer)/);
+  const name = RPC_NAMES.get(rpc) ?? rpc;
+  return result ? `${name} ${result === "answer" ? "response" : result}` : name;
+}
+
 export class Messages {
   root = shape("g", { "aria-hidden": "true" });
   /** @type {Map<string, SVGElement>} */
   #drawn = new Map();
   #pick;
 
-  /** @param {(number: number) => void} pick is told which held message was clicked */
+  /** @param {(number: number) => void} pick called when a held message is clicked */
   constructor(pick) {
     this.#pick = pick;
   }
@@ -56,12 +73,13 @@ export class Messages {
 
   /** @param {Flight} flight */
   #make({ kind, term, fate, message }) {
-    const { sign = kind, radius } = LOOKS.find(([pattern]) => pattern.test(kind))?.[1] ?? OTHER;
+    const name = displayName(kind);
+    const { sign = name, radius } = LOOKS.find(([pattern]) => pattern.test(kind))?.[1] ?? OTHER;
     const text = sign === "+" && message?.entries ? `+${message.entries}` : sign;
     const width = 16 + text.length * 8;
     const hollow = /^pre|^heartbeat./.test(kind);
     const drawn = shape("g", { class: classes("message", fate, hollow && "hollow") },
-      shape("title", {}, message ? tell(message) : kind),
+      shape("title", {}, message ? tell(message) : name),
       radius > 0
         ? shape("circle", { r: fate === "held" ? Math.max(radius, 8) : radius })
         : shape("rect", { x: -width / 2, y: -11, width, height: 22, rx: 6 }),
@@ -74,5 +92,5 @@ export class Messages {
 /** @param {Message} message */
 export function tell({ kind, from, to, term, entries }) {
   const load = entries > 0 ? `, ${entries} ${entries === 1 ? "entry" : "entries"}` : "";
-  return `${kind} from ${from} to ${to}, term ${term}${load}`;
+  return `${displayName(kind)} from ${from} to ${to}, term ${term}${load}`;
 }

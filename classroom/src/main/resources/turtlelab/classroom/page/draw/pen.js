@@ -1,5 +1,5 @@
 // @ts-check
-// Small tools of those who draw.
+// Drawing helpers.
 
 import { visible } from "../../web/text.js";
 
@@ -19,7 +19,7 @@ export function shape(tag, attributes = {}, ...children) {
 }
 
 /**
- * Touches only what differs.
+ * Sets only the attributes that changed.
  * @param {Element} place
  * @param {Record<string, string | number | boolean>} attributes
  */
@@ -43,7 +43,7 @@ export function tint(place, term) {
 }
 
 /**
- * Those of the names that are there.
+ * Joins the class names that are set.
  * @param {...(string | false | undefined)} names
  */
 export function classes(...names) {
@@ -51,7 +51,7 @@ export function classes(...names) {
 }
 
 /**
- * A function that says whether what it is given is another than the last time.
+ * Returns a function that reports whether its arguments changed since its last call.
  * @returns {(...all: unknown[]) => boolean}
  */
 export function changes() {

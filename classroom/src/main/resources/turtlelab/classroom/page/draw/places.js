@@ -1,5 +1,5 @@
 // @ts-check
-// Where the turtles sit: on a ring that grows with their number, the first on top.
+// The layout of the turtles: a ring that grows with their number, the first on top.
 
 /** @typedef {{x: number, y: number}} Point */
 
@@ -56,7 +56,7 @@ export function along(from, to, way, aside = 0) {
 }
 
 /**
- * The middle of a link, or the nearest place on it where no turtle's name stands.
+ * The middle of a link, or the nearest place on it that no label covers.
  * @param {Point} from
  * @param {Point} to
  * @param {Point[]} turtles

@@ -1,11 +1,11 @@
 // @ts-check
-// The picture: turtles, links and messages.
+// The cluster diagram: turtles, links and messages.
 
 /** @import { Scene } from "../scene.js" */
 /** @import { Turtle } from "../model/turtles.js" */
 /** @import { Point } from "./places.js" */
 import { byId } from "../../web/text.js";
-import { patienceLeft } from "../model/state.js";
+import { timerLeft } from "../model/state.js";
 import { waiting, walking } from "../model/traffic.js";
 import { turtles } from "../model/turtles.js";
 import { links } from "./links.js";
@@ -14,14 +14,14 @@ import { changes, set, shape } from "./pen.js";
 import { degrees, frame, places } from "./places.js";
 import { TurtleShape } from "./turtle.js";
 
-/** News are gathered for so long; without this lag a message would appear on its way. */
-const GATHERING = 100;
-const CALM = matchMedia("(prefers-reduced-motion: reduce)");
+/** Events arrive in batches; without this lag a message would first appear mid-link. */
+const BATCH_DELAY = 100;
+const REDUCED_MOTION = matchMedia("(prefers-reduced-motion: reduce)");
 
 export class Pond {
   #root = byId("pond");
   #links = shape("g", { "aria-hidden": "true" });
-  #herd = shape("g");
+  #nodes = shape("g");
   /** @type {Map<string, TurtleShape>} */
   #shapes = new Map();
   /** @type {Map<string, Point>} */
@@ -36,7 +36,7 @@ export class Pond {
   constructor(choice) {
     this.#choice = choice;
     this.#messages = new Messages((number) => (choice.message = number));
-    this.#root.append(this.#links, this.#herd, this.#messages.root);
+    this.#root.append(this.#links, this.#nodes, this.#messages.root);
   }
 
   /** @param {Scene} scene */
@@ -46,13 +46,13 @@ export class Pond {
     if (this.#changed(lab, health, roles, members, faults, choice.turtle, choice.trial)) {
       this.#drawStill(scene);
     }
-    const moving = !(CALM.matches && state.clock.rate === 1 && live);
+    const moving = !(REDUCED_MOTION.matches && state.clock.rate === 1 && live);
     for (const { name, role } of this.#turtles) {
       const waits = role && role.role !== "leader" && role.role !== "learner";
-      const left = patienceLeft(state, name, moving ? time : -Infinity);
-      this.#shapes.get(name)?.drawPatience(waits ? left : undefined);
+      const left = timerLeft(state, name, moving ? time : -Infinity);
+      this.#shapes.get(name)?.drawTimer(waits ? left : undefined);
     }
-    const walkers = moving ? walking(journal, live ? time - GATHERING : time) : [];
+    const walkers = moving ? walking(journal, live ? time - BATCH_DELAY : time) : [];
     this.#messages.draw([...walkers, ...waiting(state)], this.#places, choice.message);
   }
 
@@ -79,7 +79,7 @@ export class Pond {
     if (!drawn) {
       drawn = new TurtleShape(name, () => (this.#choice.turtle = name));
       this.#shapes.set(name, drawn);
-      this.#herd.append(drawn.root);
+      this.#nodes.append(drawn.root);
     }
     const middle = { x: 0, y: 0 };
     const at = this.#places.get(name) ?? middle;

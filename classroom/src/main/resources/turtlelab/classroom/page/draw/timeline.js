@@ -1,5 +1,5 @@
 // @ts-check
-// The time line: who led, faults and absences beneath, marks for moments, and a needle to drag.
+// The timeline: leaders, then faults and outages, event markers, and a draggable cursor.
 
 /** @import { Span } from "../model/chronicle.js" */
 /** @import { Moment } from "../model/events.js" */
@@ -11,9 +11,9 @@ import { changes, clockTime, set, tint } from "./pen.js";
 
 const NEAR = 60_000;
 const NARROWEST = 20_000;
-const LEAST_LANES = 2;
-const MOST_LANES = 6;
-/** What is shorter gets no further lane, or the page would jump for it. */
+const MIN_LANES = 2;
+const MAX_LANES = 6;
+/** A shorter span gets no extra lane, which would shift the layout. */
 const BRIEF = 3000;
 /** @type {Record<string, string>} */
 const SIGNS = { election: "★", node: "•", fault: "✕", members: "±", client: "!", clock: "◔" };
@@ -86,7 +86,7 @@ export class Timeline {
    */
   #bands(spans, now) {
     const places = lanes(spans, now);
-    this.#track.style.setProperty("--lanes", String(Math.max(LEAST_LANES, ...places)));
+    this.#track.style.setProperty("--lanes", String(Math.max(MIN_LANES, ...places)));
     return spans.map(({ kind, text, term, from, to }, i) => {
       const label = element("span", {}, text);
       const band = element("div", { class: `band ${kind}`, title: text }, label);
@@ -115,15 +115,15 @@ export class Timeline {
 }
 
 /**
- * For each its lane: 0 for who leads, else the first that is free.
+ * Assigns each span a lane: 0 for the leader, else the first that is free.
  * @param {Span[]} spans
  * @param {number} now
  */
 function lanes(spans, now) {
-  const busyUntil = Array(MOST_LANES).fill(-Infinity);
+  const busyUntil = Array(MAX_LANES).fill(-Infinity);
   return spans.map(({ kind, from, to }) => {
     if (kind === "reign" || kind === "gap") return 0;
-    const open = busyUntil.slice(0, Math.min(to, now) - from < BRIEF ? LEAST_LANES : MOST_LANES);
+    const open = busyUntil.slice(0, Math.min(to, now) - from < BRIEF ? MIN_LANES : MAX_LANES);
     const lane = open.indexOf(open.find((end) => end <= from) ?? Math.min(...open));
     busyUntil[lane] = Math.max(to, busyUntil[lane]);
     return lane + 1;

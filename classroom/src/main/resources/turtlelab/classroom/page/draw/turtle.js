@@ -1,6 +1,6 @@
 // @ts-check
 // One turtle. Its colour is its term and its shape its role; it looks at the one it follows, and
-// its ring is its patience.
+// its ring is its election timer.
 
 /** @import { Turtle } from "../model/turtles.js" */
 /** @import { Point } from "./places.js" */
@@ -17,7 +17,7 @@ const WITHOUT_TERM = { healthy: "?", unhealthy: "?", unknown: "?", paused: "zz",
 
 export class TurtleShape {
   #body = shape("g", { class: "body" }, ...limbs());
-  #patience = shape("circle", { class: "patience", r: 55, pathLength: 100 });
+  #timer = shape("circle", { class: "patience", r: 55, pathLength: 100 });
   #term = shape("text", { class: "term", y: 9 });
   #word = shape("text", { class: "word", y: 100 });
   #note = shape("text", { class: "note", y: 118 });
@@ -36,7 +36,7 @@ export class TurtleShape {
       shape("circle", { class: "halo", r: 63 }),
       shape("g", { class: "animal" },
         shape("circle", { class: "rail", r: 55 }),
-        this.#patience,
+        this.#timer,
         this.#body,
         shape("circle", { class: "shell", r: 33 }),
         shape("path", { class: "scutes", d: SCUTES }),
@@ -78,14 +78,14 @@ export class TurtleShape {
     write(this.#word, turtle.word);
     const note = remark(turtle, troubled ? trouble : "");
     set(this.#note, { class: classes("note", (doomed || note === trouble) && "trouble") });
-    write(this.#note, doomed ? "would take no part" : shorten(note, 26));
+    write(this.#note, doomed ? "would be unavailable" : shorten(note, 26));
     this.#turn += ((((gaze - this.#turn) % 360) + 540) % 360) - 180; // the shorter way round
     this.#body.style.rotate = `${this.#turn}deg`;
   }
 
   /** @param {number | undefined} share that is left */
-  drawPatience(share) {
-    set(this.#patience, {
+  drawTimer(share) {
+    set(this.#timer, {
       visibility: share ? "visible" : "hidden",
       "stroke-dasharray": `${((share ?? 0) * 100).toFixed(1)} 200`,
     });
@@ -93,7 +93,7 @@ export class TurtleShape {
 }
 
 /**
- * The line under its role, which does not say that again. In an election the vote matters most.
+ * The line under its role, which must not repeat the role. In an election the vote matters most.
  * @param {Turtle} turtle
  * @param {string} trouble
  */

@@ -1,5 +1,5 @@
 // @ts-check
-// What the time line shows: who led, what was broken and who was missing, from when to when.
+// The timeline's model: the time spans of leaders, faults and unavailable nodes.
 
 /** @import { Moment, Seen } from "./events.js" */
 /** @import { State } from "./state.js" */
@@ -12,7 +12,7 @@ import { turtles } from "./turtles.js";
  */
 
 const SHAPING = new Set(["lab", "node", "role", "faults", "members"]);
-const MOST = 2000;
+const MAX_ITEMS = 2000;
 
 export class Chronicle {
   /** @type {Span[]} */
@@ -39,9 +39,9 @@ export class Chronicle {
 
   /** @param {number} time */
   forgetBefore(time) {
-    this.spans = this.spans.filter(({ from, to }) => to > time && to > from).slice(-MOST);
-    this.moments = this.moments.filter(({ at }) => at >= time).slice(-MOST);
-    this.stops = this.stops.filter((at) => at >= time).slice(-MOST);
+    this.spans = this.spans.filter(({ from, to }) => to > time && to > from).slice(-MAX_ITEMS);
+    this.moments = this.moments.filter(({ at }) => at >= time).slice(-MAX_ITEMS);
+    this.stops = this.stops.filter((at) => at >= time).slice(-MAX_ITEMS);
   }
 
   /**
@@ -76,10 +76,10 @@ function stretches(state) {
     const { name, term } = leader;
     found.push({ kind: "reign", text: `${name} leads, term ${term}`, term });
   } else {
-    found.push({ kind: "gap", text: roles.length > 0 ? "no leader" : "not known" });
+    found.push({ kind: "gap", text: roles.length > 0 ? "no leader" : "unknown" });
   }
   for (const { name, term } of rivals) {
-    found.push({ kind: "rival", text: `${name} also says that it leads`, term });
+    found.push({ kind: "rival", text: `${name} also claims to lead`, term });
   }
   for (const { words } of state.faults) found.push({ kind: "fault", text: words });
   for (const { name, word, heard, faults } of all) {

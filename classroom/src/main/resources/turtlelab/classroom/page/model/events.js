@@ -1,5 +1,5 @@
 // @ts-check
-// The events of turtlelab.classroom.event.Event as they arrive; its Javadoc says what they mean.
+// The events of turtlelab.classroom.event.LabEvent as JSON; see its Javadoc.
 
 /**
  * @typedef {{type: "lab", engine: string, driver: string, nodes: string[]}} Lab

@@ -1,5 +1,5 @@
 // @ts-check
-// Server-sent events, from pieces of text that end anywhere.
+// An incremental parser for server-sent events.
 
 /** @typedef {{id: string, event: string, data: string}} Frame */
 

@@ -7,15 +7,15 @@ import { Chronicle } from "./chronicle.js";
 import { fold, NOTHING } from "./state.js";
 
 export const KEPT_MILLIS = 10 * 60_000;
-const CHAPTER_EVENTS = 500;
-const MOST_CHAPTERS = 600;
+const CHUNK_EVENTS = 500;
+const MAX_CHUNKS = 600;
 
 export class Journal {
   /**
-   * Each knows the state before it, so no moment is more than one chapter of folding away.
+   * Each chunk stores the state before it, so a lookup replays at most one chunk.
    * @type {{before: State, events: Seen[]}[]}
    */
-  #chapters = [];
+  #chunks = [];
   #begin = Infinity;
   #end = -Infinity;
   /** @type {{time: number, state: State} | undefined} */
@@ -30,8 +30,8 @@ export class Journal {
    */
   add(events, now) {
     for (const event of events) this.#append({ ...event, at: Math.max(event.at, this.#end) });
-    while (this.#chapters.length > MOST_CHAPTERS || this.#opening(1) < now - KEPT_MILLIS) {
-      this.#chapters.shift();
+    while (this.#chunks.length > MAX_CHUNKS || this.#opening(1) < now - KEPT_MILLIS) {
+      this.#chunks.shift();
     }
     this.#begin = Math.min(now, Math.max(this.#opening(0), now - KEPT_MILLIS));
     this.chronicle.forgetBefore(this.#begin);
@@ -46,9 +46,9 @@ export class Journal {
   stateAt(time) {
     if (time >= this.#end) return this.latest;
     if (this.#asked?.time !== time) {
-      const chapter = this.#chapters.findLast(({ events }) => events[0].at <= time);
-      const state = chapter?.events.filter(({ at }) => at <= time).reduce(fold, chapter.before);
-      this.#asked = { time, state: state ?? this.#chapters[0].before };
+      const chunk = this.#chunks.findLast(({ events }) => events[0].at <= time);
+      const state = chunk?.events.filter(({ at }) => at <= time).reduce(fold, chunk.before);
+      this.#asked = { time, state: state ?? this.#chunks[0].before };
     }
     return this.#asked.state;
   }
@@ -58,21 +58,21 @@ export class Journal {
    * @param {number} to
    */
   between(from, to) {
-    return this.#chapters
+    return this.#chunks
       .filter(({ events }) => events[0].at <= to && events[events.length - 1].at >= from)
       .flatMap(({ events }) => events.filter(({ at }) => at >= from && at <= to));
   }
 
-  /** @param {number} chapter */
-  #opening(chapter) {
-    return this.#chapters[chapter]?.events[0].at ?? Infinity;
+  /** @param {number} chunk */
+  #opening(chunk) {
+    return this.#chunks[chunk]?.events[0].at ?? Infinity;
   }
 
   /** @param {Seen} event */
   #append(event) {
-    const open = this.#chapters.at(-1);
-    if (open && open.events.length < CHAPTER_EVENTS) open.events.push(event);
-    else this.#chapters.push({ before: this.latest, events: [event] });
+    const open = this.#chunks.at(-1);
+    if (open && open.events.length < CHUNK_EVENTS) open.events.push(event);
+    else this.#chunks.push({ before: this.latest, events: [event] });
     this.#end = event.at;
     this.latest = fold(this.latest, event);
     this.chronicle.note(event, this.latest);

@@ -1,5 +1,5 @@
 // @ts-check
-// Which moment is shown: the present, one that stands, or the past as it went by.
+// Which moment is shown: live, frozen, or a replay of the past.
 
 /** @import { Journal } from "./journal.js" */
 

@@ -1,9 +1,9 @@
 // @ts-check
-// The server's time as seen from here, and how late its news are.
+// An estimate of the server's clock and of the display lag.
 
-/** How long a delay is remembered, so that it can be read. */
+/** How long a peak lag stays on display. */
 const REMEMBERED = 1500;
-/** By so much the two clocks may drift apart from frame to frame. */
+/** The allowed clock drift per frame. */
 const DRIFT = 1;
 
 export class ServerClock {
@@ -11,7 +11,7 @@ export class ServerClock {
   #worst = { late: 0, at: -Infinity };
 
   /**
-   * The quickest frame tells how the clocks differ; what another takes longer is its delay.
+   * The fastest frame gives the clock offset; any extra time of other frames is lag.
    * @param {number} sent by the server's clock
    * @param {number} oldest when the first of its events was seen
    * @param {number} here by ours

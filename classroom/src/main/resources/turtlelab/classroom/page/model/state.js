@@ -63,50 +63,50 @@ export function fold(state, event) {
 }
 
 /**
- * The share of its patience that a node has left, from 0 to 1.
+ * The share of its election timeout that a node has left, from 0 to 1.
  * @param {State} state
  * @param {string} name
  * @param {number} time
  */
-export function patienceLeft(state, name, time) {
-  const told = state.patience.get(name);
-  if (!told || told.length <= 0) return undefined;
-  return Math.min(1, leftAt(told, state.clock.rate, time) / told.length);
+export function timerLeft(state, name, time) {
+  const event = state.patience.get(name);
+  if (!event || event.length <= 0) return undefined;
+  return Math.min(1, leftAt(event, state.clock.rate, time) / event.length);
 }
 
 /**
- * @param {{left: number, at: number}} told
+ * @param {{left: number, at: number}} event
  * @param {number} rate
  * @param {number} time
  */
-function leftAt(told, rate, time) {
-  return Math.max(0, told.left - Math.max(0, time - told.at) * rate);
+function leftAt(event, rate, time) {
+  return Math.max(0, event.left - Math.max(0, time - event.at) * rate);
 }
 
 /**
- * Patience has run at the old rate up to now, and runs at the new one from here.
+ * Election timers ran at the old rate up to now, and run at the new one from here.
  * @param {State} state
  * @param {Events.Clock} clock
  * @param {number} at
  */
 function withClock(state, clock, at) {
   const patience = new Map();
-  for (const [name, told] of state.patience) {
-    patience.set(name, { left: leftAt(told, state.clock.rate, at), length: told.length, at });
+  for (const [name, event] of state.patience) {
+    patience.set(name, { left: leftAt(event, state.clock.rate, at), length: event.length, at });
   }
   return { ...state, clock, patience, held: clock.rate === 0 ? state.held : [] };
 }
 
 /**
  * @param {State["logs"]} logs
- * @param {Events.Log} told
+ * @param {Events.Log} event
  */
-function withLog(logs, told) {
-  const fresh = told.entries ?? [];
-  const end = Math.min(fresh[0]?.index ?? Infinity, (told.last ?? -1) + 1);
-  const kept = (logs.get(told.name)?.entries ?? []).filter((entry) => entry.index < end);
+function withLog(logs, event) {
+  const fresh = event.entries ?? [];
+  const end = Math.min(fresh[0]?.index ?? Infinity, (event.last ?? -1) + 1);
+  const kept = (logs.get(event.name)?.entries ?? []).filter((entry) => entry.index < end);
   const entries = [...kept, ...fresh].slice(-ENTRIES_KEPT);
-  return new Map(logs).set(told.name, { ...told, entries });
+  return new Map(logs).set(event.name, { ...event, entries });
 }
 
 /**

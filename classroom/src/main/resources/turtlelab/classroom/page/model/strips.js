@@ -9,7 +9,7 @@ export const COLUMNS = 10;
 
 /**
  * @typedef {"missing" | "written" | "doomed" | "committed" | "applied" | "untold"} Stage
- *   `doomed` is written where another entry is committed; `untold` may be written or not
+ *   `doomed` conflicts with a committed entry; `untold` is not reported by the node
  * @typedef {{index: number, stage: Stage, entry?: Entry}} Cell
  * @typedef {{name: string, cells: Cell[], instead?: string}} Strip
  */
@@ -25,7 +25,7 @@ export function strips(state) {
   const indexes = Array.from({ length: COLUMNS }, (_, column) => first + column);
   /** @type {Strip[]} */
   const rows = all.map(({ name, log, heard, word }) => {
-    if (!log) return { name, cells: [], instead: heard ? "not known" : `not known: ${word}` };
+    if (!log) return { name, cells: [], instead: heard ? "unknown" : `unknown: ${word}` };
     if (end(log) < first - 1) return { name, cells: [], instead: `far behind, at ${end(log)}` };
     return { name, cells: indexes.map((index) => cell(log, index, logs)) };
   });

@@ -1,13 +1,13 @@
 // @ts-check
-// Where the messages are at a time. One that is too quick for the eye is shown slower than it was,
-// and of many alike only a few.
+// The positions of messages at a given time. Messages too fast to see are slowed down,
+// and similar ones are sampled.
 
 /** @import { Flow, Link, Message } from "./events.js" */
 /** @import { Journal } from "./journal.js" */
 /** @import { State } from "./state.js" */
 
-const LEAST_WALK = 450;
-const LONGEST_WALK = 1500;
+const MIN_TRAVEL = 450;
+const MAX_TRAVEL = 1500;
 /** At full speed one message of a kind is shown on a link in this time. */
 const SAMPLE = 600;
 /** Where the next of the held messages waits, and where lost ones end. */
@@ -22,7 +22,7 @@ const GATE = 0.45;
  * @property {number} term
  * @property {number} way from 0 at the sender to 1 at the receiver
  * @property {"passed" | "held" | "lost"} fate
- * @property {Message} [message] unless it stands for many
+ * @property {Message} [message] absent for aggregated traffic
  */
 
 /**
@@ -31,7 +31,7 @@ const GATE = 0.45;
  */
 export function walking(journal, time) {
   const state = journal.stateAt(time);
-  const since = Math.floor((time - LONGEST_WALK) / SAMPLE) * SAMPLE;
+  const since = Math.floor((time - MAX_TRAVEL) / SAMPLE) * SAMPLE;
   const sampled = new Set();
   /** @type {Map<string, Flight>} */
   const flights = new Map();
@@ -83,8 +83,8 @@ function flightOf(message, way) {
  */
 function ofMessage(message, time) {
   if (message.fate === "held") return [];
-  const walk = Math.min(LONGEST_WALK, Math.max(LEAST_WALK, (message.arrives ?? 0) - message.at));
-  const start = message.at - message.sent > LEAST_WALK ? GATE : 0; // it has been held
+  const walk = Math.min(MAX_TRAVEL, Math.max(MIN_TRAVEL, (message.arrives ?? 0) - message.at));
+  const start = message.at - message.sent > MIN_TRAVEL ? GATE : 0; // it has been held
   return [flightOf(message, start + ((1 - start) * (time - message.at)) / walk)];
 }
 
@@ -97,7 +97,7 @@ function ofMessage(message, time) {
 function ofFlow({ from, to, kinds = {}, bytes, at }, state, time) {
   const named = Object.keys(kinds).filter((kind) => kinds[kind] > 0);
   const term = state.roles.get(from)?.term ?? 0;
-  const way = (time - at) / LEAST_WALK;
+  const way = (time - at) / MIN_TRAVEL;
   return (named.length > 0 || bytes === 0 ? named : ["bytes"]).map((kind) => {
     return { key: [from, to, kind, at].join(), from, to, kind, term, way, fate: "passed" };
   });

@@ -1,5 +1,5 @@
 // @ts-check
-// What can be said of each turtle. Of one that does not answer: nothing but that.
+// The display state of each turtle. One that does not respond shows no stale role.
 
 /** @import { Condition, Fault, Role } from "./events.js" */
 /** @import { State } from "./state.js" */
@@ -43,29 +43,29 @@ function turtle(state, name) {
     heard,
     role,
     learner: role ? role.role === "learner" : member?.learner === true,
-    word: role ? office(role) : silent,
+    word: role ? roleLabel(role) : silent,
     vote: role?.vote ? `voted for ${role.vote === name ? "itself" : role.vote}` : "",
-    reason: state.members.length > 0 && !member ? "no member" : reason,
+    reason: state.members.length > 0 && !member ? "not a member" : reason,
     faults: state.faults.filter((fault) => !fault.links?.length && fault.nodes?.includes(name)),
   };
 }
 
 const SILENT = {
-  healthy: "role not known",
-  unhealthy: "role not known",
+  healthy: "role unknown",
+  unhealthy: "role unknown",
   paused: "paused",
   stopped: "stopped",
-  unknown: "not heard",
+  unknown: "no response",
 };
 
 /** @param {Role} role */
-function office({ role, leader }) {
-  if (role === "asking") return "asks around";
-  return role === "follower" && !leader ? "knows no leader" : role;
+function roleLabel({ role, leader }) {
+  if (role === "asking") return "pre-candidate";
+  return role === "follower" && !leader ? "no leader" : role;
 }
 
 /**
- * All of it in one sentence.
+ * The turtle's accessible label.
  * @param {Turtle} turtle
  */
 export function describe({ name, word, role, vote, condition, heard, reason, faults }) {

@@ -1,5 +1,5 @@
 // @ts-check
-// What can be done to the chosen turtle and to the lab. Hands act on the present.
+// The action buttons for the selected turtle and the lab. They act on the live state.
 
 /** @import { Fault } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
@@ -16,14 +16,14 @@ const ON_A_TURTLE = [
   ["Start", "start", ({ condition }) => condition === "stopped" || condition === "unknown"],
   ["Pause", "pause", ({ condition }) => condition !== "stopped" && condition !== "paused"],
   ["Resume", "resume", ({ condition }) => condition === "paused"],
-  ["Cut off", "isolate", () => true],
-  ["Slow", "slow", () => true],
-  ["Lead", "lead", ({ role, learner }) => !!role && role.role !== "leader" && !learner],
+  ["Isolate", "isolate", () => true],
+  ["Add latency", "slow", () => true],
+  ["Make leader", "lead", ({ role, learner }) => !!role && role.role !== "leader" && !learner],
   ["Remove", "remove", () => true],
 ];
 
 export class Hands {
-  #cutFrom = element("select", { "aria-label": "Cut its link to another turtle" });
+  #cutFrom = element("select", { "aria-label": "Partition it from another turtle" });
   #changed = changes();
   #choiceChanged = changes();
   #namesChanged = changes();
@@ -73,7 +73,7 @@ export class Hands {
   #offer(others) {
     this.#cutFrom.disabled = others.length === 0;
     this.#cutFrom.replaceChildren(
-      element("option", { value: "" }, "Cut from…"),
+      element("option", { value: "" }, "Partition from…"),
       ...others.map((name) => element("option", { value: name }, name)),
     );
   }

@@ -1,5 +1,5 @@
 // @ts-check
-// The lesson beside the picture: its text, its question, and what is not met yet.
+// The lesson panel: its text, its question, and what is not met yet.
 
 /** @import { Lesson, Prediction } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
@@ -64,7 +64,7 @@ export class LessonPanel {
     });
     box.replaceChildren(element("p", { id: "question" }, ...inline(ask)), ...offered);
     if (right !== undefined) {
-      const verdict = chosen === right ? "As you said." : `It is: ${answers[right - 1]}.`;
+      const verdict = chosen === right ? "Correct." : `Answer: ${answers[right - 1]}.`;
       const lead = element("strong", {}, ...inline(verdict));
       box.append(element("p", {}, lead, " ", ...inline(because ?? "")));
     }

@@ -1,5 +1,5 @@
 // @ts-check
-// The way of every deed: what would happen, the command that does the same, and what came of it.
+// The flow of an action: its preview, the equivalent command, and the result.
 
 import { change, Refusal } from "../../web/server.js";
 import { element, visibleLines } from "../../web/text.js";
@@ -31,12 +31,12 @@ export function button(label, act, attributes = {}) {
   return made;
 }
 
-/** One place on the page that tells of one deed at a time, the latest. */
+/** A panel that shows the latest action. */
 export class Proposal {
   #box;
   #onTrial;
   #quiet;
-  /** Answers to earlier turns are not shown. */
+  /** Responses to earlier requests are not shown. */
   #turn = 0;
   /** @type {Element | null} */
   #opener = null;
@@ -44,7 +44,7 @@ export class Proposal {
   /**
    * @param {HTMLElement} box
    * @param {{onTrial?: (trial?: Trial) => void, quiet?: (verb: string) => boolean}} manner
-   *   of a `quiet` verb that went well only the command is told, since the page shows the rest
+   *   a successful `quiet` action shows only its command, since the page shows the effect
    */
   constructor(box, { onTrial = () => {}, quiet = () => false } = {}) {
     this.#box = box;
@@ -60,7 +60,7 @@ export class Proposal {
   async propose(wish) {
     this.#opener = document.activeElement;
     /** @type {Forecast | undefined} */
-    const forecast = await this.#ask("/what-if", wish, "Asking what would happen…");
+    const forecast = await this.#ask("/what-if", wish, "Loading the preview…");
     if (!forecast) return;
     const { safe, sentence, command, without } = forecast;
     if (!command) return this.#show("failed", sentence, "");
@@ -72,15 +72,15 @@ export class Proposal {
 
   /**
    * @param {Deed} wish
-   * @param {string} [despite] the sentence of the guard that has refused
+   * @param {string} [despite] the guard's refusal message, to force the action
    */
   async perform(wish, despite) {
     /** @type {Outcome | undefined} */
-    const outcome = await this.#ask("/do", { ...wish, despite }, "Waiting for the answer…");
+    const outcome = await this.#ask("/do", { ...wish, despite }, "Running…");
     if (!outcome) return;
     const { ending, said, command } = outcome;
     if (ending === "refused") {
-      const insist = button("Do it all the same", () => this.perform(wish, said));
+      const insist = button("Force", () => this.perform(wish, said));
       this.#show(ending, said, command, insist, this.#cancel());
     } else if (ending === "done") {
       this.#show(ending, this.#quiet(wish.verb) ? "" : said.trim() || "Done.", command);
@@ -110,7 +110,7 @@ export class Proposal {
       const answer = await change(path, body);
       return turn === this.#turn ? answer : undefined;
     } catch (failure) {
-      const why = failure instanceof Refusal ? failure.message : "labctl view does not answer.";
+      const why = failure instanceof Refusal ? failure.message : "labctl view does not respond.";
       if (turn === this.#turn) this.#show("failed", why, "");
     }
   }
@@ -128,7 +128,7 @@ export class Proposal {
     this.#box.dataset.kind = kind;
     this.#box.replaceChildren(
       ...(text ? [element("p", {}, said)] : []),
-      ...(command ? [element("code", { title: "The same in a terminal" }, command)] : []),
+      ...(command ? [element("code", { title: "Equivalent command" }, command)] : []),
       ...buttons,
     );
     if (hadFocus && this.#opener instanceof HTMLElement) this.#opener.focus();

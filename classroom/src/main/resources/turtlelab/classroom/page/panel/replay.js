@@ -1,5 +1,5 @@
 // @ts-check
-// The buttons that choose the moment. They move the picture, never the turtles' time.
+// The replay buttons. They change the moment shown, never the lab clock.
 
 /** @import { Playhead } from "../model/playhead.js" */
 /** @import { Stream } from "../stream.js" */

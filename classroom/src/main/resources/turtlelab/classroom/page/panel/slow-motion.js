@@ -1,5 +1,5 @@
 // @ts-check
-// How fast the time of the turtles runs; by hand, which message goes next.
+// The controls for the lab clock's speed and, in manual mode, for held messages.
 
 /** @import { Message } from "../model/events.js" */
 /** @import { Playhead } from "../model/playhead.js" */
@@ -11,10 +11,10 @@ import { button, deed, Proposal } from "./proposal.js";
 
 /** @type {[label: string, verb: string, rate: number][]} */
 const RATES = [
-  ["Full", "time_full", 1],
-  ["1/10", "time_tenth", 0.1],
-  ["1/100", "time_hundredth", 0.01],
-  ["By hand", "time_hand", 0],
+  ["Normal", "time_full", 1],
+  ["0.1x", "time_tenth", 0.1],
+  ["0.01x", "time_hundredth", 0.01],
+  ["Manual", "time_hand", 0],
 ];
 
 export class SlowMotion {
@@ -52,7 +52,7 @@ export class SlowMotion {
       set(made, { "aria-pressed": rate === clock.rate, "aria-disabled": !clock.changeable });
     }
     write(byId("remark"), (clock.remark ?? "").replaceAll("`", ""));
-    write(byId("go-on"), clock.rate === 0 ? "Let time go on" : "Go on to the next event");
+    write(byId("go-on"), clock.rate === 0 ? "Advance time" : "Skip to the next event");
     byId("speed").classList.toggle("usual", clock.rate === 1 && clock.changeable);
     byId("go-on").hidden = clock.rate === 1;
     byId("gate").hidden = clock.rate !== 0;
@@ -65,7 +65,7 @@ export class SlowMotion {
    */
   #drawHeld(held, picked) {
     const options = held.map((it) => element("option", { value: it.number }, tell(it)));
-    const none = element("option", { value: "" }, "no message is on its way");
+    const none = element("option", { value: "" }, "no message in flight");
     this.#held.replaceChildren(...(held.length > 0 ? options : [none]));
     this.#held.value = String(picked ?? "");
     write(byId("held-count"), `${held.length} held`);

@@ -22,30 +22,30 @@ class DraftTest {
         refused(
                 "healthy",
                 "helthy",
-                "lesson.yaml:8: 'helthy' is no word here: did you mean 'healthy'?");
+                "lesson.yaml:8: 'helthy' is not a known key here: did you mean 'healthy'?");
         refused(
                 "minutes",
                 "minuts",
-                "lesson.yaml:3: 'minuts' is no word here: did you mean 'minutes'?");
+                "lesson.yaml:3: 'minuts' is not a known key here: did you mean 'minutes'?");
         refused(
                 "labctl kill",
                 "labctl kil",
-                "lesson.yaml:10: 'kil' is no verb for a lesson: did you");
-        refused("right: soon", "right: sooon", "lesson.yaml:7: 'sooon' is no answer: did you mean");
+                "lesson.yaml:10: 'kil' is not a known command for a lesson: did you");
+        refused("right: soon", "right: sooon", "lesson.yaml:7: 'sooon' is not a known answer: did you mean");
         refused(
                 "leader.name",
                 "leeder.name",
-                "text.md:2: 'leeder.name' is no name for braces: did");
+                "text.md:2: 'leeder.name' is not a known placeholder: did");
     }
 
     @Test
     void aValueThatCannotBeIsRefused() {
-        refused("minutes: 5", "minutes: five", "lesson.yaml:3: 'minutes': 'five' is no number");
+        refused("minutes: 5", "minutes: five", "lesson.yaml:3: 'minutes': 'five' is not a number");
         refused("healthy: 2", "healthy: two", "lesson.yaml:8: healthy: 'two' is not a number");
         refused(
                 "leader: turtle1",
                 "leader: turtle4",
-                "lesson.yaml:4: 'turtle4' is no node that runs");
+                "lesson.yaml:4: 'turtle4' is not a known running node");
         refused("goal: You can.\n", "", "lesson.yaml:1: 'goal' is missing");
     }
 
@@ -53,7 +53,7 @@ class DraftTest {
     void aConditionThatCouldNeverBeMetOrAsksNothingIsRefused() {
         refused("healthy: 2", "write: ok", "lesson.yaml:8: 'write' is about a command");
         refused("healthy: 2", "value: x", "lesson.yaml:8: 'value' needs 'key' beside it");
-        refused("healthy: 2", "", "lesson.yaml:8: this asks nothing");
+        refused("healthy: 2", "", "lesson.yaml:8: the condition is empty");
     }
 
     @Test
@@ -63,9 +63,9 @@ class DraftTest {
 
     @Test
     void aMissingOrSurplusHeadingIsRefused() {
-        refused("# kill", "# kil", "text.md:1: 'kil' is no step: did you mean 'kill'?");
+        refused("# kill", "# kil", "text.md:1: 'kil' is not a known step: did you mean 'kill'?");
         refused("Kill {leader.name}.", "", "text.md:2: a step has no text");
-        refused("Kill {leader.name}.", "A\n# kill", "text.md:3: '# kill' stands twice");
+        refused("Kill {leader.name}.", "A\n# kill", "text.md:3: '# kill' appears twice");
     }
 
     @Test
@@ -78,7 +78,7 @@ class DraftTest {
         refused(
                 "kill leader",
                 "exec turtle1 -- id",
-                "lesson.yaml:10: 'exec' is no verb for a lesson");
+                "lesson.yaml:10: 'exec' is not a known command for a lesson");
         refused("kill leader", "ctl lock a id", "lesson.yaml:10: 'lock' may reach beyond the lab");
         refused("kill leader", "kill leader; id", "lesson.yaml:10: no shell reads this line");
         refused(

@@ -2,7 +2,9 @@ package turtlelab.classroom.lesson.format;
 
 import java.util.Map;
 
-/** A small lesson without a mistake, and the same with one text changed. */
+/**
+ * A small valid lesson, and variants with one text replaced.
+ */
 public final class Drafts {
     public static final String CONDITION = "{ now: { healthy: 2 }, else: All run. }";
 

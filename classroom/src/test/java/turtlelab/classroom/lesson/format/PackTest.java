@@ -43,7 +43,7 @@ class PackTest {
     void aChangedOrMissingFileIsFound() throws IOException {
         var files = packed();
         files.put(RULES, Drafts.RULES + "#");
-        refused(files, RULES + " is not what was packed");
+        refused(files, RULES + " does not match its digest");
         files.remove(RULES);
         refused(files, "a file that was packed is missing");
     }
@@ -52,7 +52,7 @@ class PackTest {
     void aPathThatLeavesItsFolderIsRefused() throws IOException {
         var files = packed();
         files.put("../lesson.yaml", "");
-        refused(files, "../lesson.yaml is no file of a lesson");
+        refused(files, "../lesson.yaml is not a lesson file");
     }
 
     @Test
@@ -63,7 +63,7 @@ class PackTest {
     @Test
     void anotherFileIsNoPack() throws IOException {
         var file = Files.writeString(folder.resolve("a.zip"), "hello");
-        assertThatThrownBy(() -> Shelf.at(file)).hasMessageContaining("no ZIP with a list");
+        assertThatThrownBy(() -> Shelf.at(file)).hasMessageContaining("not a ZIP with a list");
     }
 
     @Test

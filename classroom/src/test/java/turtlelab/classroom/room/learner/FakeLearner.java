@@ -4,7 +4,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import turtlelab.classroom.room.message.Message;
 
-/** Sits at the lesson {@code quorum}, and notes what is done to them. */
+/**
+ * A fake learner in the lesson {@code quorum} that records calls.
+ */
 final class FakeLearner implements Learner {
     final List<String> told = new CopyOnWriteArrayList<>();
     int resets;

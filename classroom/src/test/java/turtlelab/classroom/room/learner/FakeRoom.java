@@ -9,7 +9,9 @@ import turtlelab.classroom.room.message.Notice;
 import turtlelab.classroom.web.Refusal;
 import turtlelab.join.base.Json;
 
-/** The far end of a line: notes what comes, and answers as it is told to. */
+/**
+ * A fake transport that records requests and returns scripted responses.
+ */
 final class FakeRoom implements Carrier {
     final List<String> heard = new CopyOnWriteArrayList<>();
     volatile List<Notice> notices = List.of();

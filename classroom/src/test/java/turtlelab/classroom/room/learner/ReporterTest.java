@@ -16,7 +16,9 @@ class ReporterTest {
     private final Reporter reporter = new Reporter(room.line(), time);
     private int second;
 
-    /** Looks each second up to this one; returns those in which something was sent. */
+    /**
+ * Polls each second up to this one; returns the seconds in which a report was sent.
+ */
     private List<Integer> sentUntil(int end, IntUnaryOperator attempts) {
         var sent = new ArrayList<Integer>();
         for (; second < end; second++) {

@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Only numbers are read here; nobody is called. */
+/**
+ * Parses numeric addresses only; makes no connection.
+ */
 class RoomAddressTest {
     @ParameterizedTest
     @CsvSource({
@@ -23,9 +25,9 @@ class RoomAddressTest {
 
     @ParameterizedTest
     @CsvSource({
-        "192.0.2.1, no address of a local network",
-        "172.32.0.1, no address of a local network",
-        "0.0.0.0, no address of a local network",
+        "192.0.2.1, not a local network address",
+        "172.32.0.1, not a local network address",
+        "0.0.0.0, not a local network address",
         "10.1.2.3:70000, up to 65535",
         "10.1.2.3@192.0.2.1, use HOST or HOST:PORT",
         "https://10.1.2.3, use HOST or HOST:PORT"

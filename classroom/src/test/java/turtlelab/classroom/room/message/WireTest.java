@@ -20,7 +20,7 @@ class WireTest {
             })
     void whatIsNoWholeMessageIsRefused(String json) {
         assertThatThrownBy(() -> Wire.read(json, Message.Help.class))
-                .hasMessageContaining("no message of a room");
+                .hasMessageContaining("malformed room message");
     }
 
     @Test

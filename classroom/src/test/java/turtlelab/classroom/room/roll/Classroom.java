@@ -9,7 +9,9 @@ import java.util.Random;
 import turtlelab.classroom.room.message.Message;
 import turtlelab.classroom.room.message.Notice;
 
-/** A roll whose time moves by hand, with the lesson {@code quorum}: five minutes, three steps. */
+/**
+ * A roster with a manual clock and the lesson {@code quorum}: five minutes, three steps.
+ */
 final class Classroom {
     static final InetAddress HERE = InetAddress.getLoopbackAddress();
 

@@ -79,7 +79,7 @@ class RollTest {
 
     @Test
     void aResetNamesItsLessonAndNeverArrivesLate() {
-        assertThatThrownBy(() -> roll.reset(1)).hasMessageContaining("has begun no lesson");
+        assertThatThrownBy(() -> roll.reset(1)).hasMessageContaining("has not started a lesson");
         room.at(ada, 1, false, 0, 0);
         roll.reset(1);
         assertThat(room.notices(ada, 0))

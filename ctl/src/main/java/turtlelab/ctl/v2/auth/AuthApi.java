@@ -7,7 +7,9 @@ import turtlelab.ctl.wire.Json;
 import turtlelab.ctl.wire.Reply;
 import turtlelab.ctl.wire.Request;
 
-/** Asks {@code /v2/auth}; a refusal ends the command with exit code 1 and the member's words. */
+/**
+ * A client for {@code /v2/auth}; an error ends the command with exit code 1 and the server's message.
+ */
 final class AuthApi {
 
     static final int FAILED = 1;
@@ -21,7 +23,9 @@ final class AuthApi {
         this.call = call;
     }
 
-    /** Where one user or role is. */
+    /**
+ * Returns the relative path of a user or role.
+ */
     static String place(String kind, String name) {
         return kind + "/" + Request.segment(name);
     }

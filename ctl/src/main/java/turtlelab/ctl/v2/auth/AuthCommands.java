@@ -3,7 +3,9 @@ package turtlelab.ctl.v2.auth;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.v2.call.Call;
 
-/** {@code auth enable} and {@code auth disable}: whether users and roles matter. */
+/**
+ * {@code auth enable} and {@code auth disable}.
+ */
 public final class AuthCommands {
 
     private final Call call;

@@ -76,7 +76,7 @@ public final class RoleCommands {
                         .map(it -> "\"%s\":[%s]".formatted(it, path))
                         .collect(Collectors.joining(","));
         var name = name();
-        api.get(place(name)); // a role that is not there is told in other words than one that is
+        api.get(place(name)); // a missing role must fail with the GET's error message
         var json = "{%s,\"%s\":{\"kv\":{%s}}}".formatted(role(name), how, rights);
         api.put(place(name), json);
         out.println("Role " + name + " updated");

@@ -12,7 +12,7 @@ final class UrlPath {
         var parts = new ArrayDeque<String>();
         for (var part : path.split("/", -1)) {
             switch (part) {
-                case "", "." -> {} // says nothing
+                case "", "." -> {} // no effect
                 case ".." -> parts.pollLast();
                 default -> parts.addLast(part);
             }

@@ -35,7 +35,9 @@ public final class UserCommands {
         out.println("Roles: " + roles.collect(Collectors.joining()));
     }
 
-    /** {@code NAME:PASSWORD}, or the name alone and a question. */
+    /**
+ * Takes {@code NAME:PASSWORD}, or the name alone and prompts for the password.
+ */
     public void add() {
         var given = name();
         int colon = given.indexOf(':');

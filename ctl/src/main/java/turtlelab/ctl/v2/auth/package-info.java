@@ -1,4 +1,6 @@
-/** The v2 commands on users, roles, and whether they matter. */
+/**
+ * The v2 user, role and auth commands.
+ */
 @NullMarked
 package turtlelab.ctl.v2.auth;
 

@@ -18,9 +18,7 @@ import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.v2.call.Call;
 
 /**
- * {@code backup}: copies the data dir of a turtled that does not run, without the identity of its
- * member, so that nobody can start it as that member by mistake. It is brought to life by {@code
- * turtled --force-new-cluster}, as a member of a cluster of its own.
+ * {@code backup}: copies a stopped turtled's data dir without the member identity, so that it cannot be started as that member by mistake. {@code turtled --force-new-cluster} starts the copy as a new cluster.
  */
 public final class BackupCommand {
 

@@ -13,7 +13,9 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Streams;
 
-/** One command as it was called: its words and flags, and the cluster it is for. */
+/**
+ * One invocation of a v2 command: its arguments, flags and cluster.
+ */
 public final class Call {
 
     private static final int NO_SYNC = 2;
@@ -23,10 +25,9 @@ public final class Call {
     private Optional<Cluster> cluster = Optional.empty();
 
     /**
-     * A call.
-     *
-     * @param flags with the values from the environment in them, and as words the arguments only
-     */
+ * Creates an invocation.
+ * @param flags including values from the environment, and without the command's name
+ */
     public Call(Flags flags, Setting setting) {
         this.flags = flags;
         this.setting = setting;
@@ -49,7 +50,9 @@ public final class Call {
         return setting.time();
     }
 
-    /** Whom to ask before a member is added. */
+    /**
+ * The check to run before a member is added.
+ */
     public AddGuard guard() {
         return setting.guard();
     }
@@ -64,17 +67,17 @@ public final class Call {
         return flags.text(V2Flags.OUTPUT, "simple");
     }
 
-    /** A secret that is asked for where the command line does not have it. */
+    /**
+ * Prompts for a password.
+ */
     public String password(String prompt) {
         return new Prompt(streams()).secret(prompt);
     }
 
     /**
-     * The cluster, at all client URLs that its members publish unless {@code --no-sync} is given.
-     * From the first time on {@code --total-timeout} runs.
-     *
-     * @throws CtlFailure when nobody is there
-     */
+ * Returns a client for all advertised client URLs, unless {@code --no-sync} is given. The first call starts {@code --total-timeout}.
+ * @throws CtlFailure if no endpoint is reachable
+ */
     public Cluster cluster() {
         var opened = cluster.orElseGet(this::open);
         cluster = Optional.of(opened);
@@ -94,7 +97,9 @@ public final class Call {
         return opened;
     }
 
-    /** The cluster at the given endpoints and no others, without a limit on the whole. */
+    /**
+ * Returns a client for the given endpoints only, without a total timeout.
+ */
     public Cluster endpointsOnly() {
         var settings = new V2Settings(flags);
         var wire = settings.wire(this::password);
@@ -103,7 +108,9 @@ public final class Call {
         return opened;
     }
 
-    /** Goes on with the given endpoints when they answer anything but what they should. */
+    /**
+ * Keeps the given endpoints if the response is unexpected.
+ */
     private void sync(V2Settings settings, Cluster opened) {
         tell(settings, "start to sync cluster using endpoints(", opened, ")");
         try {
@@ -128,7 +135,9 @@ public final class Call {
         }
     }
 
-    /** What else to say of a key that is not there. Who chose the API by name needs no hint. */
+    /**
+ * Returns a hint for a missing key, unless the API was chosen explicitly.
+ */
     public Optional<String> hint(String key) {
         return setting.environment().containsKey("ETCDCTL_API")
                 ? Optional.empty()

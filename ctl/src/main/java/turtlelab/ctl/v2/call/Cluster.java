@@ -19,8 +19,7 @@ import turtlelab.ctl.wire.Wire;
 import turtlelab.join.base.Deadline;
 
 /**
- * A cluster behind several endpoints: asks one after the other until one can answer, and goes on
- * with that one. When none of them answers it is asked where the members are now.
+ * A v2 client that tries its endpoints in order and stays with the first that responds. If none does, they are resolved again.
  */
 public final class Cluster {
 
@@ -39,12 +38,11 @@ public final class Cluster {
     private Optional<LongPoll> longPoll = Optional.empty();
 
     /**
-     * A cluster.
-     *
-     * @param whereabouts URLs without a path
-     * @param deadline of all that is asked, watches excepted
-     * @param debug is told each request as a command line
-     */
+ * Creates a client.
+ * @param whereabouts URLs without a path
+ * @param deadline for all requests except watches
+ * @param debug receives each request as a curl command
+ */
     Cluster(
             Wire wire,
             Whereabouts whereabouts,
@@ -60,7 +58,9 @@ public final class Cluster {
         return whereabouts.known();
     }
 
-    /** Goes on with all client URLs that the members publish. */
+    /**
+ * Switches to all client URLs that the members advertise.
+ */
     void sync(UnaryOperator<String> route) throws NoCluster {
         var published =
                 members().stream().flatMap(it -> it.clientUrls().stream()).map(route).toList();
@@ -92,24 +92,24 @@ public final class Cluster {
     }
 
     /**
-     * Asks until a member answers. A write goes to the next member only while it cannot have been
-     * done.
-     */
+ * Sends a request with failover. A write fails over only if it cannot have been applied.
+ */
     public Reply ask(Request request) throws NoCluster {
         return untilOneAnswers(request, it -> InTime.ask(wire, it, request, deadline));
     }
 
     /**
-     * Asks until a member begins to answer: the rest of the answer comes when something happens. No
-     * deadline holds here.
-     */
+ * Opens a long poll with failover and returns once the headers arrive. No deadline applies.
+ */
     public Opened watch(Request request) throws NoCluster, InterruptedException {
         var poll = longPoll.orElseGet(() -> new LongPoll(wire));
         longPoll = Optional.of(poll);
         return untilOneAnswers(request, it -> poll.ask(it, request));
     }
 
-    /** A way to ask one endpoint. */
+    /**
+ * A request to one endpoint.
+ */
     private interface Asking<T extends Answered, X extends Exception> {
         T ask(String endpoint) throws NoReply, NoCluster, X;
     }
@@ -124,7 +124,9 @@ public final class Cluster {
         return answer.orElseThrow(() -> NoCluster.of(failures));
     }
 
-    /** Whether members live where nobody has been asked yet. */
+    /**
+ * Resolves the endpoints again; returns whether any is new.
+ */
     private boolean isToldOfOthers() {
         var before = endpoints();
         whereabouts = whereabouts.again();
@@ -166,12 +168,16 @@ public final class Cluster {
         };
     }
 
-    /** Asks one endpoint and no other. */
+    /**
+ * Sends to this endpoint only.
+ */
     public Reply askOnly(String endpoint, Request request) throws NoReply {
         return wire.ask(endpoint, request);
     }
 
-    /** What an answer that is no JSON most likely means. */
+    /**
+ * Explains a response that is not JSON.
+ */
     public String explainNoJson() {
         return "client: response is invalid json."
                 + " The endpoint is probably not valid etcd cluster endpoint"
@@ -180,7 +186,7 @@ public final class Cluster {
 
     private String portHint() {
         return endpoints().stream().anyMatch(it -> it.endsWith(":2380"))
-                ? "\nhint: 2380 is the members' own port; clients use 2379"
+                ? "\nhint: 2380 is the peer port; clients use 2379"
                 : "";
     }
 }

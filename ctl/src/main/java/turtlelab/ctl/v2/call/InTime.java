@@ -11,7 +11,9 @@ import turtlelab.ctl.wire.Request;
 import turtlelab.ctl.wire.Wire;
 import turtlelab.join.base.Deadline;
 
-/** Asks one endpoint aside, so that no slow name server or trickling answer outlasts a deadline. */
+/**
+ * A sender that uses its own thread, so that slow DNS or a trickling response cannot outlast a deadline.
+ */
 final class InTime {
 
     private InTime() {}
@@ -27,7 +29,7 @@ final class InTime {
             throws NoReply, NoCluster {
         if (deadline.isOver()) throw NoCluster.tooLate();
         var reply = new CompletableFuture<Reply>();
-        Thread.ofVirtual().name("ask").start(() -> complete(reply, wire, endpoint, request));
+        Thread.ofVirtual().name("v2-request").start(() -> complete(reply, wire, endpoint, request));
         try {
             return reply.get(deadline.left().toNanos(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException _) {

@@ -5,7 +5,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import turtlelab.ctl.wire.Reply;
 
-/** No endpoint could answer; the message is etcdctl's. */
+/**
+ * Thrown when no endpoint could serve a request; the message is etcdctl's.
+ */
 public final class NoCluster extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -19,7 +21,9 @@ public final class NoCluster extends Exception {
         this.isUnreachable = isUnreachable;
     }
 
-    /** Every endpoint failed, each in its way. */
+    /**
+ * Every endpoint failed, for these reasons.
+ */
     static NoCluster of(List<String> failures) {
         return new NoCluster(
                 "client: etcd cluster is unavailable or misconfigured; " + listed(failures, "; "),
@@ -35,12 +39,16 @@ public final class NoCluster extends Exception {
                 true);
     }
 
-    /** An endpoint answered what no v2 API answers. */
+    /**
+ * An endpoint returned an unexpected status.
+ */
     static NoCluster unexpected(Reply reply, String hint) {
         return new NoCluster("unexpected status code " + reply.status(), hint, false);
     }
 
-    /** Whether nobody could be connected to, or not in time. */
+    /**
+ * Whether no connection could be made in time.
+ */
     boolean isUnreachable() {
         return isUnreachable;
     }
@@ -63,12 +71,16 @@ public final class NoCluster extends Exception {
                 .collect(Collectors.joining(gap));
     }
 
-    /** What it says of itself. */
+    /**
+ * The message without details.
+ */
     public String summary() {
         return String.valueOf(getMessage());
     }
 
-    /** All that a command tells of it. */
+    /**
+ * The full text for stderr.
+ */
     public String text() {
         return "Error:  " + summary() + detail;
     }

@@ -30,18 +30,18 @@ public final class V2Flags {
                     FlagSpec.text(GlobalFlags.ENDPOINTS, "client URLs, separated by commas"),
                     FlagSpec.text(ENDPOINT, "old name of --endpoints"),
                     FlagSpec.text(PEERS, "older name of --endpoints").or('C'),
-                    FlagSpec.onOff(NO_SYNC, "ask only these endpoints, not all members"),
+                    FlagSpec.onOff(NO_SYNC, "use only these endpoints, not all members"),
                     FlagSpec.text(OUTPUT, "simple, extended or json").or('o'),
-                    FlagSpec.onOff(GlobalFlags.DEBUG, "tell each request as a curl command line"),
-                    FlagSpec.duration(TIMEOUT, "limit of each request (2s)"),
-                    FlagSpec.duration(TOTAL_TIMEOUT, "limit of the whole command (5s)"),
+                    FlagSpec.onOff(GlobalFlags.DEBUG, "print each request as a curl command"),
+                    FlagSpec.duration(TIMEOUT, "timeout of each request (2s)"),
+                    FlagSpec.duration(TOTAL_TIMEOUT, "timeout of the whole command (5s)"),
                     FlagSpec.text(USERNAME, "user, or user:password").or('u'),
                     SrvRecords.domain('D'),
                     SrvRecords.plainToo(),
-                    FlagSpec.text(CERT_FILE, "file of your certificate"),
-                    FlagSpec.text(KEY_FILE, "file of its key"),
-                    FlagSpec.text(CA_FILE, "file of the servers' authority"),
-                    FlagSpec.onOff(HELP, "what the command does").or('h'));
+                    FlagSpec.text(CERT_FILE, "client certificate file"),
+                    FlagSpec.text(KEY_FILE, "client key file"),
+                    FlagSpec.text(CA_FILE, "CA file for verifying servers"),
+                    FlagSpec.onOff(HELP, "show help").or('h'));
 
     private static final List<String> IN_THE_ENVIRONMENT =
             List.of(

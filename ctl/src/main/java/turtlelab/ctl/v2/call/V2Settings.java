@@ -21,21 +21,27 @@ import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.join.tls.UnusableFile;
 
-/** How to reach the cluster, read from flags that have the environment in them. */
+/**
+ * The connection settings, read from flags merged with the environment.
+ */
 record V2Settings(Flags flags) {
 
     private static final String DEFAULT_ENDPOINTS = "http://127.0.0.1:2379,http://127.0.0.1:4001";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
     private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(5);
 
-    /** The cluster; {@code --debug} tells its requests. */
+    /**
+ * Creates the client; {@code --debug} prints its requests.
+ */
     Cluster cluster(Wire wire, Optional<Deadline> deadline, PrintStream err) {
         var known = endpoints();
         var whereabouts = new Whereabouts(known, () -> anew(known));
         return new Cluster(wire, whereabouts, deadline, isDebug() ? err::println : _ -> {});
     }
 
-    /** DNS may be as far away as the members are. */
+    /**
+ * Keeps the known endpoints if DNS is unreachable too.
+ */
     private List<String> anew(List<String> known) {
         try {
             return endpoints();
@@ -44,7 +50,9 @@ record V2Settings(Flags flags) {
         }
     }
 
-    /** How to speak to it; a password that was not given is asked for. */
+    /**
+ * Creates the transport, prompting for a missing password.
+ */
     Wire wire(UnaryOperator<String> password) {
 
         return new Wire(flags.duration(V2Flags.TIMEOUT, TIMEOUT), credentials(password), tls());

@@ -1,4 +1,6 @@
-/** One v2 command as it was called, and the cluster it speaks to. */
+/**
+ * A v2 command's invocation and its cluster client.
+ */
 @NullMarked
 package turtlelab.ctl.v2.call;
 

@@ -7,8 +7,7 @@ import turtlelab.ctl.wire.NoReply;
 import turtlelab.join.base.Clock;
 
 /**
- * The changes of one key, one after the other. A connection that ends in between is made again,
- * perhaps to another member, and goes on where it was: nothing is left out and nothing comes twice.
+ * A v2 watch that reconnects, possibly to another member, and resumes without gaps or duplicates.
  */
 final class Changes {
 
@@ -21,7 +20,9 @@ final class Changes {
     private final Clock time;
     private long next;
 
-    /** Those of this key, as {@code --recursive} and {@code --after-index} say. */
+    /**
+ * Watches this key according to {@code --recursive} and {@code --after-index}.
+ */
     Changes(Call call, String key) {
         this.keys = new KeysApi(call);
         this.key = key;
@@ -31,7 +32,9 @@ final class Changes {
         this.next = after > 0 ? after + 1 : 0;
     }
 
-    /** Waits for the next one. */
+    /**
+ * Waits for the next event.
+ */
     KeyEvent next() throws InterruptedException {
         while (true) {
             try (var opened = keys.await(key, query())) {
@@ -44,7 +47,7 @@ final class Changes {
                     next = event.node().modifiedIndex() + 1;
                     return event;
                 }
-            } catch (NoReply _) { // the connection was cut: we ask for the same again
+            } catch (NoReply _) { // connection lost: retry from the same index
             }
             time.pause(PAUSE);
         }

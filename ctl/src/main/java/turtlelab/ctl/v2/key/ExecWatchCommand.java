@@ -42,7 +42,9 @@ public final class ExecWatchCommand {
         }
     }
 
-    /** What stands behind the key, and behind the {@code --} that may follow it. */
+    /**
+ * Returns the arguments after the key and an optional {@code --}.
+ */
     private List<String> command() {
         var rest = call.words().stream().skip(1).toList();
         return !rest.isEmpty() && rest.getFirst().equals("--")

@@ -24,7 +24,9 @@ public final class KeyCommands {
     private final KeyOutput output;
     private final Streams streams;
 
-    /** The cluster is asked who is there before anything else, as etcdctl does. */
+    /**
+ * Syncs the endpoints first, as etcdctl does.
+ */
     public KeyCommands(Call call) {
         call.cluster();
         this.keys = new KeysApi(call);

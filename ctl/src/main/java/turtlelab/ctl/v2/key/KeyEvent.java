@@ -5,10 +5,9 @@ import turtlelab.ctl.print.GoText;
 import turtlelab.ctl.wire.Json;
 
 /**
- * What a request to the v2 store did.
- *
- * @param before the key as it was, when it was
- * @param index of the store when it answered
+ * The result of a v2 key request.
+ * @param before the previous node, if any
+ * @param index the store's index in the response
  */
 record KeyEvent(String action, KeyNode node, Optional<KeyNode> before, long index) {
 

@@ -6,11 +6,10 @@ import turtlelab.ctl.print.GoText;
 import turtlelab.ctl.wire.Json;
 
 /**
- * A key or a directory of the v2 store.
- *
- * @param nodes what a listed directory holds
- * @param expiration as the member wrote it, empty when it stays for ever
- * @param ttl whole seconds left, 0 when it stays for ever
+ * A key or directory of the v2 store.
+ * @param nodes the children of a listed directory
+ * @param expiration as the member formatted it; empty without a TTL
+ * @param ttl whole seconds left; 0 without a TTL
  */
 record KeyNode(
         String key,

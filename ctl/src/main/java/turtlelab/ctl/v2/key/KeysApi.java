@@ -13,7 +13,9 @@ import turtlelab.ctl.wire.Opened;
 import turtlelab.ctl.wire.Reply;
 import turtlelab.ctl.wire.Request;
 
-/** Asks for and changes keys; a refusal ends the command with exit code 4. */
+/**
+ * A client for {@code /v2/keys}; an error ends the command with exit code 4.
+ */
 final class KeysApi {
 
     private static final int SERVER_FAILED = 4;
@@ -46,10 +48,9 @@ final class KeysApi {
     }
 
     /**
-     * Waits for a change; the answer has its head at once.
-     *
-     * @param query what {@code wait} has beside it
-     */
+ * Opens a long poll, whose headers arrive at once.
+ * @param query the parameters besides {@code wait}
+ */
     Opened await(String key, Map<String, String> query) throws InterruptedException {
         var all = new TreeMap<>(query);
         all.put("wait", "true");
@@ -68,7 +69,9 @@ final class KeysApi {
         }
     }
 
-    /** What a member says has happened. */
+    /**
+ * Parses a response into an event.
+ */
     KeyEvent event(Reply reply) {
         var json = Json.parse(reply.body()).filter(Json::isObject);
         if (json.isPresent() && (reply.status() == OK || reply.status() == CREATED)) {

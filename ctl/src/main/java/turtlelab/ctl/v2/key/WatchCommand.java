@@ -15,7 +15,9 @@ public final class WatchCommand {
         this.output = new KeyOutput(call.format(), call.streams().out(), call.streams().err());
     }
 
-    /** Watches until there is nothing more to see, or nobody who looks. */
+    /**
+ * Watches until the first change or, with {@code --forever}, until stdout closes.
+ */
     public void run() throws InterruptedException {
         call.cluster();
         if (call.words().isEmpty()) {
@@ -30,7 +32,9 @@ public final class WatchCommand {
         }
     }
 
-    /** Says whether there was anything to write: changes of directories are passed over. */
+    /**
+ * Returns whether it printed the event; directory changes are skipped.
+ */
     private boolean write(KeyEvent event) {
         if (event.node().isDir()) {
             return false;

@@ -22,8 +22,7 @@ import turtlelab.join.base.InParallel;
 import turtlelab.join.quorum.Voters;
 
 /**
- * {@code cluster-health}: asks every member how it is, all at once, and tells what that makes of
- * the cluster.
+ * {@code cluster-health}: probes all members in parallel and prints the cluster's health.
  */
 public final class ClusterHealth {
 
@@ -49,10 +48,14 @@ public final class ClusterHealth {
         this.isVerbose = call.flags().isOn("verbose");
     }
 
-    /** How a member is, with the lines that say so. */
+    /**
+ * A member's health and its output lines.
+ */
     private record Finding(Member member, boolean isHealthy, List<String> lines) {}
 
-    /** Looks once; or, with {@code --forever}, every 10 seconds at the members of the beginning. */
+    /**
+ * Checks once; with {@code --forever}, checks the initial members every 10 seconds.
+ */
     public void look() throws InterruptedException {
         var members = members();
         if (!isForever) {
@@ -77,7 +80,9 @@ public final class ClusterHealth {
         }
     }
 
-    /** Tells how they are, and what that makes of the cluster. */
+    /**
+ * Prints the health of each member and of the cluster.
+ */
     private boolean isHealthy(List<Member> members) throws InterruptedException {
         var findings = InParallel.map(members, this::finding);
         findings.stream().flatMap(it -> it.lines().stream()).forEach(out::println);
@@ -104,7 +109,9 @@ public final class ClusterHealth {
         return "%d of %d voters healthy, %s".formatted(healthy, voters, may);
     }
 
-    /** The members that have no vote, as far as anybody tells. */
+    /**
+ * Returns the learners' IDs, if available.
+ */
     private Set<String> learners() {
         try {
             var path = "/v3/cluster/member/list";

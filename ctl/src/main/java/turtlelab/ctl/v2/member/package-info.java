@@ -1,4 +1,6 @@
-/** The v2 commands on members: how they are, who they are, adding and removing them. */
+/**
+ * The v2 member and health commands.
+ */
 @NullMarked
 package turtlelab.ctl.v2.member;
 

@@ -11,14 +11,20 @@ import turtlelab.join.tls.TlsFiles;
 import turtlelab.join.tls.Trust;
 import turtlelab.join.tls.UnusableFile;
 
-/** What the flags say about certificates and the user. */
+/**
+ * A reader of the TLS and user flags.
+ */
 public record AccessFlags(Flags flags) {
-    /** To the cluster; a password that was not given is asked for. */
+    /**
+ * Returns the cluster's credentials, prompting for a missing password.
+ */
     public Access access(Prompt prompt) {
         return access("", login("", prompt));
     }
 
-    /** To where a mirror writes. */
+    /**
+ * Returns the credentials for a mirror's destination.
+ */
     public Access toDestination(Prompt prompt) {
         return access("dest-", login("dest-", prompt));
     }

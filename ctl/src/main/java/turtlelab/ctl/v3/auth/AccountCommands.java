@@ -14,7 +14,9 @@ import turtlelab.ctl.v3.Failures;
 import turtlelab.ctl.v3.V3Verb;
 import turtlelab.join.base.Streams;
 
-/** {@code etcdctl auth}, and the way to {@code user} and {@code role}. */
+/**
+ * {@code etcdctl auth}, and the dispatch of {@code user} and {@code role}.
+ */
 public final class AccountCommands {
     private static final String ROOT = "root";
     private final Desk desk;

@@ -10,9 +10,13 @@ import turtlelab.ctl.display.Display;
 import turtlelab.ctl.flag.Flags;
 import turtlelab.ctl.v3.Failures;
 
-/** What the commands for users and roles have in common: the cluster, the words, the output. */
+/**
+ * The client, arguments and output that the user and role commands share.
+ */
 record Desk(GrpcCluster cluster, Flags flags, Display display) {
-    /** The words behind the command, if they are so many. */
+    /**
+ * Returns the arguments, after checking their count.
+ */
     List<String> words(int least, int most, String otherwise) {
         var words = flags.words();
         if (words.size() < least || words.size() > most) {
@@ -21,7 +25,9 @@ record Desk(GrpcCluster cluster, Flags flags, Display display) {
         return words;
     }
 
-    /** The only word, which names a user or a role. */
+    /**
+ * Returns the only argument, a user or role name.
+ */
     String name(String kind, String verb) {
         return words(
                         1,

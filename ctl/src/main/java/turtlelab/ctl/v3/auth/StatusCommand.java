@@ -33,7 +33,9 @@ record StatusCommand(Desk desk) {
         }
     }
 
-    /** etcd 3.4 lacks the call, but its refusal of a login without a name tells as much. */
+    /**
+ * etcd 3.4 lacks the RPC, but its error for an empty login reveals the status.
+ */
     private boolean checksLogins() throws CallFailed {
         try {
             desk.read(it -> it.authenticate(AuthenticateRequest.getDefaultInstance()));

@@ -23,8 +23,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 
 /**
- * {@code check perf} and {@code check datascale}: write under a prefix that must be empty, judge,
- * and take away what they wrote, also when interrupted.
+ * {@code check perf} and {@code check datascale}: they write under an empty prefix, report, and delete their keys, even if interrupted.
  */
 public final class CheckCommands {
 
@@ -43,7 +42,9 @@ public final class CheckCommands {
         this.memory = new ResidentMemory(streams.out(), clusters.access());
     }
 
-    /** Whether the cluster takes so many writes a second. */
+    /**
+ * Checks that the cluster sustains a write rate.
+ */
     public void perf(Flags flags) throws CallFailed, InterruptedException {
         perf(flags, Load.ofRate(flags.text("load", "s")));
     }
@@ -67,7 +68,9 @@ public final class CheckCommands {
                 });
     }
 
-    /** How much memory the first endpoint takes for so many pairs. */
+    /**
+ * Measures the first endpoint's memory use for a number of keys.
+ */
     public void datascale(Flags flags, String endpoint) throws CallFailed, InterruptedException {
         datascale(flags, endpoint, Load.ofScale(flags.text("load", "s")));
     }
@@ -119,7 +122,9 @@ public final class CheckCommands {
         }
     }
 
-    /** What became of the writes, and the memory taken when all were there. */
+    /**
+ * The write statistics, and the memory use after the last write.
+ */
     private record Written(Tally tally, double memory) {}
 
     private Written write(Flags flags, Load load, Crowd.Sizes sizes, DoubleSupplier memoryThen)

@@ -14,19 +14,22 @@ import turtlelab.ctl.client.Clusters;
 import turtlelab.ctl.v3.Failures;
 import turtlelab.join.base.Clock;
 
-/** Many clients that write at the same time, each on a thread and a connection of its own. */
+/**
+ * A generator of concurrent writes, with a thread and a connection per client.
+ */
 record Crowd(Clusters clusters, Clock time, RandomGenerator random, Sizes sizes) {
 
     private static final double NANOS = 1e9;
 
-    /** What the clients write: keys with this beginning, of these sizes in bytes. */
+    /**
+ * The key prefix, and the key and value sizes in bytes.
+ */
     record Sizes(String prefix, int key, int value) {}
 
     /**
-     * Writes as the load says.
-     *
-     * @return what became of it; when interrupted, of what had been begun
-     */
+ * Runs the load.
+ * @return the statistics of the writes
+ */
     Tally write(Load load) throws InterruptedException {
         var tally = new Tally();
         var requests = new ArrayBlockingQueue<Optional<PutRequest>>(load.clients());

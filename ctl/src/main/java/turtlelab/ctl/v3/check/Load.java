@@ -5,17 +5,18 @@ import turtlelab.ctl.display.Display;
 import turtlelab.ctl.flag.CtlFailure;
 
 /**
- * How much a check asks of a cluster, in etcdctl's sizes.
- *
- * @param limit writes a second, or writes altogether
- * @param clients who write at the same time, each over a connection of its own
- * @param length how long; zero for as long as the writes take
+ * The load of a check, in etcdctl's sizes.
+ * @param limit writes per second, or in total
+ * @param clients concurrent writers, each with its own connection
+ * @param length the duration; zero to run until all writes are done
  */
 record Load(int limit, int clients, Duration length) {
 
     private static final Duration MINUTE = Duration.ofMinutes(1);
 
-    /** So many writes a second for a minute. */
+    /**
+ * A fixed write rate for one minute.
+ */
     static Load ofRate(String size) {
         return switch (size) {
             case "s", "small" -> new Load(150, 50, MINUTE);
@@ -26,7 +27,9 @@ record Load(int limit, int clients, Duration length) {
         };
     }
 
-    /** So many pairs. */
+    /**
+ * A fixed number of keys.
+ */
     static Load ofScale(String size) {
         return switch (size) {
             case "s", "small" -> new Load(10_000, 50, Duration.ZERO);

@@ -11,7 +11,9 @@ import turtlelab.ctl.wire.NoReply;
 import turtlelab.ctl.wire.Request;
 import turtlelab.ctl.wire.Wire;
 
-/** The memory that a node's process takes, by its own metrics. */
+/**
+ * A reader of a node's resident memory from its metrics.
+ */
 record ResidentMemory(PrintStream out, Access access) {
 
     private static final Duration LIMIT = Duration.ofSeconds(10);
@@ -19,10 +21,9 @@ record ResidentMemory(PrintStream out, Access access) {
             Pattern.compile("(?m)^process_resident_memory_bytes ([\\d.eE+]+)$");
 
     /**
-     * Bytes.
-     *
-     * @param when is said when they cannot be read
-     */
+ * Returns the size in bytes.
+ * @param when named in the error message
+ */
     double of(String endpoint, String when) {
         var wire = new Wire(LIMIT, Optional.empty(), access.tls());
         try {

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** What became of many writes. Any thread. */
+/**
+ * The latency and error statistics of writes. Thread-safe.
+ */
 final class Tally {
 
     private static final double NANOS = 1e9;
@@ -41,7 +43,9 @@ final class Tally {
         return slowest;
     }
 
-    /** How far the writes' times lie apart: the standard deviation, in seconds. */
+    /**
+ * The standard deviation of the latency, in seconds.
+ */
     synchronized double deviation() {
         double mean = count == 0 ? 0 : sum / count;
         return count == 0 ? 0 : Math.sqrt(Math.max(0, sumOfSquares / count - mean * mean));

@@ -6,16 +6,22 @@ import java.util.Locale;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.v3.Failures;
 
-/** Whether writes went as they should, in etcdctl's words. */
+/**
+ * A pass or fail report in etcdctl's wording.
+ */
 record Verdict(PrintStream out) {
 
-    /** A cluster passes with so much of the asked rate, and with writes no slower than this. */
+    /**
+ * The thresholds: share of the requested rate, then latency limits in seconds.
+ */
     private static final double ENOUGH = 0.9;
 
     private static final double SLOWEST = 0.5;
     private static final double WIDEST = 0.1;
 
-    /** Tells it; throws what the program ends with when they did not. */
+    /**
+ * Prints the report, and throws if the check failed.
+ */
     void of(Tally tally, Load load, Duration length) {
         double rate = tally.rate(length);
         boolean isQuick = rate / load.limit() > ENOUGH;

@@ -1,4 +1,6 @@
-/** {@code check perf} and {@code check datascale}: what a cluster can bear. */
+/**
+ * The load tests {@code check perf} and {@code check datascale}.
+ */
 @NullMarked
 package turtlelab.ctl.v3.check;
 

@@ -16,7 +16,9 @@ import turtlelab.ctl.process.OrderlyEnd;
 import turtlelab.ctl.v3.Failures;
 import turtlelab.join.base.Clock;
 
-/** {@code elect}: stands for an election and holds the office, or observes who does. */
+/**
+ * {@code elect}: campaigns and holds the leadership, or observes the leader.
+ */
 public final class ElectCommand {
 
     private static final long TTL_SECONDS = 60;
@@ -65,7 +67,9 @@ public final class ElectCommand {
         }
     }
 
-    /** False when all has to begin anew. */
+    /**
+ * Returns false if it must be retried with a new session.
+ */
     private boolean campaignAndHold(Session session, ByteString name, ByteString proposal)
             throws CallFailed {
         var request =
@@ -86,7 +90,9 @@ public final class ElectCommand {
         return true;
     }
 
-    /** Shows who leads, from now on; another member goes on when one is lost. */
+    /**
+ * Prints each leader from now on, failing over between members.
+ */
     private void observe(ByteString name) throws CallFailed {
         var request = LeaderRequest.newBuilder().setName(name).build();
         while (true) {

@@ -7,8 +7,7 @@ import turtlelab.ctl.client.CallFailed;
 import turtlelab.join.base.Clock;
 
 /**
- * Keeps a lease alive, asking again when a third of its time is gone, as etcd's client does. While
- * nobody answers it goes on asking until the lease must have ended.
+ * A loop that renews a lease after a third of its TTL, as etcd's client does. It retries failures until the lease must have expired.
  */
 record KeepingAlive(LeaseCalls calls, Clock time) {
 
@@ -16,11 +15,10 @@ record KeepingAlive(LeaseCalls calls, Clock time) {
     private static final int PARTS = 3;
 
     /**
-     * Returns when the lease is gone, or must be.
-     *
-     * @param patience how long the first answer may take
-     * @param told hears every answer of a lease that is alive
-     */
+ * Returns when the lease has expired, or must have.
+ * @param patience the timeout for the first response
+ * @param told receives every successful renewal
+ */
     void run(long id, Duration patience, Consumer<LeaseKeepAliveResponse> told)
             throws InterruptedException {
         long end = time.nanos() + patience.toNanos();

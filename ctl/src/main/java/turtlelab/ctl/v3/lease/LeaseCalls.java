@@ -22,12 +22,16 @@ import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.client.NewerCall;
 
-/** The calls of etcd's Lease service to a cluster. */
+/**
+ * A client for etcd's Lease service.
+ */
 record LeaseCalls(GrpcCluster cluster) {
 
     private static final NewerCall LIST = new NewerCall(LeaseGrpc.SERVICE_NAME, "LeaseLeases");
 
-    /** The leases that the cluster told of. */
+    /**
+ * The leases that the cluster listed.
+ */
     record Listing(ResponseHeader header, List<Long> ids) {}
 
     LeaseGrantResponse grant(long ttlSeconds) throws CallFailed {
@@ -45,7 +49,9 @@ record LeaseCalls(GrpcCluster cluster) {
         return cluster.read(channel -> LeaseGrpc.newBlockingStub(channel).leaseTimeToLive(request));
     }
 
-    /** Keeps a lease alive once: a stream of one request and one answer. */
+    /**
+ * Renews a lease once, on a stream of one request and one response.
+ */
     LeaseKeepAliveResponse keepAlive(long id) throws CallFailed {
         var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
         return cluster.read(channel -> first(channel, request));

@@ -17,7 +17,9 @@ import turtlelab.join.base.Clock;
 /** {@code lease grant|revoke|timetolive|list|keep-alive}. */
 public final class LeaseCommands {
 
-    /** etcdctl's exit code when the cluster could not be asked. */
+    /**
+ * etcdctl's exit code when the cluster is unreachable.
+ */
     private static final int BAD_CONNECTION = 2;
 
     private static final Duration FIRST_ANSWER = Duration.ofSeconds(5);
@@ -88,10 +90,9 @@ public final class LeaseCommands {
     }
 
     /**
-     * Keeps a lease alive for as long as it lives.
-     *
-     * @param out where its end is told, in the simple form
-     */
+ * Renews a lease until it expires or is revoked.
+ * @param out where the simple format reports that
+ */
     public void keepAlive(Flags flags, PrintStream out) throws InterruptedException {
         if (flags.words().size() != 1) {
             throw Failures.badArguments("lease keep-alive command needs lease ID as argument");

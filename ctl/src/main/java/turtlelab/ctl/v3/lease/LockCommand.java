@@ -17,8 +17,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 
 /**
- * {@code lock}: waits for a lock, then holds it until a signal comes or a command has ended. The
- * cluster does the waiting; this program keeps the lease alive that the lock hangs on.
+ * {@code lock}: acquires a lock and holds it until a signal arrives or a command exits. The server does the queueing; this client keeps the lock's lease alive.
  */
 public final class LockCommand {
 
@@ -54,7 +53,9 @@ public final class LockCommand {
                 });
     }
 
-    /** False when all has to begin anew. */
+    /**
+ * Returns false if it must be retried with a new session.
+ */
     private boolean lockAndHold(
             Session session, ByteString name, List<String> command, Display display)
             throws CallFailed, InterruptedException {

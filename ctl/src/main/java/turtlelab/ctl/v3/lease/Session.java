@@ -7,7 +7,9 @@ import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.join.base.Clock;
 
-/** A lease of this program's own, kept alive on a thread of its own until it is given back. */
+/**
+ * A session lease that a background thread keeps alive until it is closed.
+ */
 final class Session implements AutoCloseable {
 
     private final Supplier<GrpcCluster> opener;
@@ -25,10 +27,12 @@ final class Session implements AutoCloseable {
         this.keeper = Thread.ofVirtual().name("keepalive").start(this::keepAlive);
     }
 
-    /** Opens a session; {@code opener} makes a cluster for whoever needs one of his own. */
+    /**
+ * Opens a session; {@code opener} creates a client for each thread that needs one.
+ */
     static Session open(Supplier<GrpcCluster> opener, Clock time, long ttlSeconds)
             throws CallFailed {
-        // A lease that was granted unheard ends by itself.
+        // Safe to retry: a lease whose response was lost simply expires.
         var grant = Waiting.acrossElection(opener, it -> new LeaseCalls(it).grant(ttlSeconds));
         return new Session(opener, time, grant.getID(), Duration.ofSeconds(grant.getTTL()));
     }
@@ -46,18 +50,20 @@ final class Session implements AutoCloseable {
         try (var cluster = opener.get()) {
             new KeepingAlive(new LeaseCalls(cluster), time).run(lease, ttl, _ -> {});
             over.countDown();
-        } catch (InterruptedException _) { // it was given back
+        } catch (InterruptedException _) { // the session was closed
             Thread.currentThread().interrupt();
         }
     }
 
-    /** Gives the lease back, and with it whatever was taken under it. */
+    /**
+ * Revokes the lease, which releases everything held under it.
+ */
     @Override
     public void close() {
         keeper.interrupt();
         try (var cluster = opener.get()) {
             new LeaseCalls(cluster).revoke(lease);
-        } catch (CallFailed _) { // then it ends by itself when its time is up
+        } catch (CallFailed _) { // the lease will expire by itself
             over.countDown();
         }
     }

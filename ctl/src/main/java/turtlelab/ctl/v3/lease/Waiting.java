@@ -15,21 +15,25 @@ import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.flag.CtlFailure;
 import turtlelab.ctl.v3.Failures;
 
-/** What {@code lock} and {@code elect} have in common: a long call, and then a long hold. */
+/**
+ * The blocking acquire and hold steps that {@code lock} and {@code elect} share.
+ */
 final class Waiting {
 
     private static final int TRIES = 4;
 
     private Waiting() {}
 
-    /** A call that does no harm when it is done twice. */
+    /**
+ * A call that is safe to retry.
+ */
     interface Harmless<T> {
         T make(GrpcCluster cluster) throws CallFailed;
     }
 
     /**
-     * Makes it again when it falls into an election, as it does when a lost leader is its cause.
-     */
+ * Retries a call that fails during a leader election.
+ */
     static <T> T acrossElection(Supplier<GrpcCluster> opener, Harmless<T> call) throws CallFailed {
         for (int tried = 1; ; tried++) {
             try (var cluster = opener.get()) {
@@ -42,7 +46,9 @@ final class Waiting {
         }
     }
 
-    /** etcd's services for locks and elections pass on these words without their code. */
+    /**
+ * etcd's lock and election services pass these messages on without their status code.
+ */
     private static boolean isLost(CallFailed failure) {
         var words = String.valueOf(failure.status().getDescription());
         return (failure.isUnavailable() && failure.wasSent())
@@ -51,11 +57,9 @@ final class Waiting {
     }
 
     /**
-     * Makes a call that may last for long. Empty when the member that waited for us was lost: it
-     * may still give up our place in the queue, so one has to queue anew under another lease.
-     *
-     * @throws CtlFailure when this thread is interrupted
-     */
+ * Makes a call without a timeout. Returns empty if the serving member was lost: it may still delete our queue key, so the caller must retry with another lease.
+ * @throws CtlFailure if this thread is interrupted
+ */
     static <T> Optional<T> call(Clusters clusters, Function<Channel, T> call) throws CallFailed {
         try (var cluster = clusters.patient()) {
             return Optional.of(cluster.write(call));
@@ -70,7 +74,9 @@ final class Waiting {
         }
     }
 
-    /** The pair of a key. */
+    /**
+ * Reads one key.
+ */
     static RangeResponse get(Clusters clusters, ByteString key) throws CallFailed {
         var request = RangeRequest.newBuilder().setKey(key).build();
         return acrossElection(
@@ -86,7 +92,7 @@ final class Waiting {
     static void hold(Session session, String lost) {
         try {
             session.awaitLoss();
-        } catch (InterruptedException _) { // which is how a hold ends in order
+        } catch (InterruptedException _) { // the normal end of a hold
             return;
         }
         throw new CtlFailure(Failures.FAILED, lost);

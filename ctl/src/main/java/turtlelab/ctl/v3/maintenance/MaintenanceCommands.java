@@ -90,7 +90,9 @@ public final class MaintenanceCommands {
         return cluster.read(channel -> MaintenanceGrpc.newBlockingStub(channel).alarm(request));
     }
 
-    /** Asks each endpoint by itself, since each defragments its own file. */
+    /**
+ * Calls each endpoint, since each defragments its own file.
+ */
     public void defragment(List<String> endpoints) {
         boolean failed = false;
         for (var endpoint : endpoints) {
@@ -117,7 +119,9 @@ public final class MaintenanceCommands {
         }
     }
 
-    /** Asks each endpoint by itself. */
+    /**
+ * Calls each endpoint individually.
+ */
     public void hashes(Flags flags, List<String> endpoints) {
         var request = HashKVRequest.newBuilder().setRevision(flags.number("rev", 0)).build();
         var found = new ArrayList<EndpointHash>();

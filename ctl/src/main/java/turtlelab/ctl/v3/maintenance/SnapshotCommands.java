@@ -30,10 +30,9 @@ public final class SnapshotCommands {
     }
 
     /**
-     * Saves the state of one member.
-     *
-     * @param cluster patient enough for a large state
-     */
+ * Saves the state of one member.
+ * @param cluster with a timeout long enough for a large state
+ */
     public void save(Flags flags, GrpcCluster cluster) throws CallFailed {
         if (flags.words().size() != 1) {
             throw Failures.badArguments("snapshot save expects one argument");

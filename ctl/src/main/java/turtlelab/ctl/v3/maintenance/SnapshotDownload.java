@@ -25,9 +25,7 @@ import turtlelab.ctl.client.CallFailed;
 import turtlelab.ctl.client.GrpcCluster;
 
 /**
- * A snapshot on its way into a file. It grows under a name of its own, is compared with the
- * checksum that comes last, forced to disk, and only then takes its name: under that there is a
- * whole snapshot or none.
+ * An atomic snapshot download: it writes a temporary file, verifies the trailing checksum, syncs, and then renames.
  */
 final class SnapshotDownload {
     private static final Set<StandardOpenOption> NEW =
@@ -81,11 +79,13 @@ final class SnapshotDownload {
                             return write(stub.snapshot(request), file, digest);
                         });
         if (!MessageDigest.isEqual(last.toByteArray(), digest.digest())) {
-            throw new IOException("the snapshot broke on its way: its checksum is another one");
+            throw new IOException("the snapshot was corrupted in transit: checksum mismatch");
         }
     }
 
-    /** Writes all pieces; gives the last one, the checksum of the others. */
+    /**
+ * Writes all chunks and returns the last, which is the checksum of the others.
+ */
     private static ByteString write(
             Iterator<SnapshotResponse> pieces, FileChannel file, MessageDigest digest) {
         var last = ByteString.EMPTY;

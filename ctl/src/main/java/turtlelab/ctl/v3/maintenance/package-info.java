@@ -1,4 +1,6 @@
-/** What looks after a cluster: compaction, alarms, defragmentation, hashes, snapshots. */
+/**
+ * The maintenance commands: compaction, alarms, defragmentation, hashes, snapshots.
+ */
 @NullMarked
 package turtlelab.ctl.v3.maintenance;
 

@@ -17,8 +17,7 @@ import turtlelab.ctl.v3.V3Verb;
 import turtlelab.join.base.Streams;
 
 /**
- * {@code watch -i}: reads lines that begin watches or ask for progress, while the watches so far
- * tell what they see. Each watch has a thread; one more reads the lines.
+ * {@code watch -i}: reads lines that start watches or request progress, while running watches print events. Each watch has a thread; one more reads the input.
  */
 final class Conversation {
 
@@ -32,12 +31,16 @@ final class Conversation {
     private final List<Thread> threads = new ArrayList<>();
     private final List<Following> watches = new ArrayList<>();
 
-    /** Makes watches of lines. */
+    /**
+ * Creates a watch from a line.
+ */
     interface Opener {
         Following open(WatchLine line) throws WatchLine.NothingToWatch;
     }
 
-    /** What moves the conversation. */
+    /**
+ * An input of the main loop.
+ */
     private sealed interface Heard {
         record Line(String text) implements Heard {}
 
@@ -54,7 +57,7 @@ final class Conversation {
 
     /** Goes on until the input ends, which is an error, or a watch's command fails. */
     void run() throws InterruptedException {
-        threads.add(Thread.ofVirtual().name("lines").start(this::readLines));
+        threads.add(Thread.ofVirtual().name("watch-input").start(this::readLines));
         try {
             while (true) {
                 switch (heard.take()) {
@@ -82,7 +85,7 @@ final class Conversation {
         try {
             heard.put(what);
             return true;
-        } catch (InterruptedException _) { // the conversation is over
+        } catch (InterruptedException _) { // the command has ended
             return false;
         }
     }
@@ -145,7 +148,7 @@ final class Conversation {
             return Optional.of(e);
         } catch (CallFailed e) {
             return Optional.of(new CtlFailure(Failures.FAILED, "Error: " + Failures.text(e)));
-        } catch (InterruptedException _) { // the conversation is over
+        } catch (InterruptedException _) { // the command has ended
             return Optional.empty();
         }
     }

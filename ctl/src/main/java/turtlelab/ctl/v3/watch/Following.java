@@ -22,9 +22,7 @@ import turtlelab.ctl.client.Clusters;
 import turtlelab.join.base.Clock;
 
 /**
- * One watch, followed through lost connections and elections: another member goes on behind the
- * last revision that was seen, so nothing is told twice and nothing is left out. {@link #run} is
- * for one thread; others may ask for progress.
+ * A watch that survives lost connections and elections by resuming after the last revision seen, without gaps or duplicates. {@link #run} is for one thread; others may request progress.
  */
 final class Following {
 
@@ -47,14 +45,15 @@ final class Following {
     private boolean wasConnected;
     private volatile @Nullable BlockingClientCall<WatchRequest, WatchResponse> current;
 
-    /** Where answers go, one after the other; while one is looked at, the next ones wait. */
+    /**
+ * A consumer of responses; it is called sequentially and blocks the watch.
+ */
     interface Sink {
 
         /**
-         * Takes changes, or a notice of progress, or the end.
-         *
-         * @param whyEnded why the cluster ended the watch with this answer, empty while it goes on
-         */
+ * Receives events, a progress notification, or the cancellation.
+ * @param whyEnded the cancel reason; empty while the watch continues
+ */
         void take(WatchResponse answer, String whyEnded);
     }
 
@@ -67,10 +66,9 @@ final class Following {
     }
 
     /**
-     * Follows until the cluster ends the watch.
-     *
-     * @throws CallFailed when nobody could be reached to begin with
-     */
+ * Runs until the cluster cancels the watch.
+ * @throws CallFailed if no endpoint was ever reachable
+ */
     void run() throws CallFailed, InterruptedException {
         try {
             for (boolean isOver = false; !isOver; ) {
@@ -86,7 +84,9 @@ final class Following {
         opened.await();
     }
 
-    /** Asks how far the watch has come; the sink hears of it. */
+    /**
+ * Requests a progress notification, which goes to the sink.
+ */
     void askProgress() throws InterruptedException {
         var call = current;
         if (call == null) {
@@ -95,7 +95,7 @@ final class Following {
         var progress = WatchProgressRequest.getDefaultInstance();
         try {
             call.write(WatchRequest.newBuilder().setProgressRequest(progress).build());
-        } catch (StatusException _) { // lost, and followed anew: whoever wants to know asks again
+        } catch (StatusException _) { // the stream is reconnecting; the user can request again
             return;
         }
     }
@@ -126,7 +126,9 @@ final class Following {
         return false;
     }
 
-    /** Whether another try may do better. */
+    /**
+ * Whether a retry may succeed.
+ */
     private boolean mayPass(Status failure) {
         return switch (failure.getCode()) {
             case UNAVAILABLE ->
@@ -161,7 +163,7 @@ final class Following {
             throw Status.CANCELLED.asRuntimeException();
         } finally {
             current = null;
-            call.cancel("not followed any longer", null);
+            call.cancel("watch closed by the client", null);
         }
     }
 

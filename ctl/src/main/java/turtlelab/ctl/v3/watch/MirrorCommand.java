@@ -26,14 +26,15 @@ import turtlelab.ctl.v3.KeyRange;
 import turtlelab.join.base.Clock;
 
 /**
- * {@code make-mirror}: copies keys to another cluster as they are at one revision, and then every
- * change, a transaction for each revision, until it is interrupted or one of both fails it.
+ * {@code make-mirror}: copies keys to another cluster at one revision, then replays each revision as a transaction, until it is interrupted or either cluster fails.
  */
 public final class MirrorCommand {
 
     private static final int PAGE = 1000;
 
-    /** As many operations as a transaction may have. */
+    /**
+ * The limit of operations in a transaction.
+ */
     private static final int MOST = 128;
 
     private static final Duration TELLING = Duration.ofSeconds(30);
@@ -45,11 +46,10 @@ public final class MirrorCommand {
     private final AtomicLong copied = new AtomicLong();
 
     /**
-     * The command.
-     *
-     * @param opener makes connections to the cluster at one endpoint
-     * @param out is told now and then how many changes were copied
-     */
+ * Creates the command.
+ * @param opener connects to the cluster at one endpoint
+ * @param out periodically receives the number of copied changes
+ */
     public MirrorCommand(
             Clusters source, Function<String, Clusters> opener, PrintStream out, Clock time) {
         this.source = source;
@@ -63,7 +63,7 @@ public final class MirrorCommand {
         if (flags.words().size() != 1) {
             throw Failures.badArguments("make-mirror takes one destination argument");
         }
-        var teller = Thread.ofVirtual().name("mirrored").start(this::tell);
+        var teller = Thread.ofVirtual().name("mirror-progress").start(this::tell);
         try (var destination = opener.apply(flags.words().getFirst()).limited()) {
             var copy = Copy.of(flags, destination);
             long first = flags.number("rev", 0);
@@ -85,7 +85,7 @@ public final class MirrorCommand {
                 time.pause(TELLING);
                 out.println(copied.get());
             }
-        } catch (InterruptedException _) { // the mirror is no longer made
+        } catch (InterruptedException _) { // the mirror has stopped
             return;
         }
     }
@@ -164,7 +164,9 @@ public final class MirrorCommand {
             destination.write(channel -> KVGrpc.newBlockingStub(channel).put(request));
         }
 
-        /** Repeats changes: those of one revision together, unless they are too many. */
+        /**
+ * Replays events, one transaction per revision unless that exceeds the limit.
+ */
         void repeat(List<Event> events) throws CallFailed {
             var together = new ArrayList<RequestOp>();
             long revision = 0;

@@ -14,10 +14,9 @@ import turtlelab.ctl.v3.Failures;
 import turtlelab.join.base.Streams;
 
 /**
- * Writes what a watch tells, and runs a command at each change.
- *
- * @param lock held while an answer is written, so that watches that share a terminal do not mix
- * @param command empty when nothing is to be run
+ * A sink that prints watch responses and runs a command for each event.
+ * @param lock held while printing, so that the output of watches does not interleave
+ * @param command empty for none
  */
 record Telling(Display display, Streams streams, Lock lock, List<String> command)
         implements Following.Sink {

@@ -5,15 +5,16 @@ import io.etcd.jetcd.api.WatchRequest;
 import turtlelab.ctl.v3.KeyRange;
 
 /**
- * What a watch is to tell.
- *
- * @param revision the first that it tells of; 0 for what comes from now on
- * @param previous whether pairs are told as they were before, too
- * @param progress whether the cluster is to say now and then how far it has come
+ * The options of a watch.
+ * @param revision the start revision; 0 for future events only
+ * @param previous whether events include the previous key-value pair
+ * @param progress whether to request periodic progress notifications
  */
 record Wanted(KeyRange range, long revision, boolean previous, boolean progress) {
 
-    /** All changes of these keys behind a revision. */
+    /**
+ * All changes of these keys after a revision.
+ */
     static Wanted changes(KeyRange range, long revision) {
         return new Wanted(range, revision + 1, false, false);
     }

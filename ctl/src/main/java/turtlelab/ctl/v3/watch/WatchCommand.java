@@ -12,7 +12,9 @@ import turtlelab.ctl.v3.Failures;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 
-/** {@code watch}: tells every change of keys until interrupted, or ended by the cluster. */
+/**
+ * {@code watch}: prints every event until it is interrupted or the cluster cancels it.
+ */
 public final class WatchCommand {
 
     private static final int ENDED_BY_CLUSTER = 5;

@@ -10,10 +10,9 @@ import turtlelab.ctl.v3.Failures;
 import turtlelab.ctl.v3.KeyRange;
 
 /**
- * A {@code watch} as it was typed: what is wanted, and what to run at each change.
- *
- * @param keys a key, and perhaps the end of a range
- * @param command empty when nothing is to be run
+ * A parsed {@code watch} command line.
+ * @param keys a key and an optional range end
+ * @param command run for each event; empty for none
  */
 record WatchLine(List<String> keys, Flags flags, List<String> command) {
 
@@ -21,7 +20,9 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
     private static final String END = "ETCDCTL_WATCH_RANGE_END";
     private static final String BAD_NUMBER = "bad number of arguments";
 
-    /** A line that names nothing that can be watched. */
+    /**
+ * Thrown for a line without a valid key range.
+ */
     static final class NothingToWatch extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -31,12 +32,11 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
     }
 
     /**
-     * Reads a line.
-     *
-     * @param flags those before the separator, with the words that are none
-     * @param rest the separator and what follows it; empty without one
-     * @throws CtlFailure when words are missing or contradict the environment
-     */
+ * Parses a line.
+ * @param flags the flags and arguments before the separator
+ * @param rest the separator and what follows it; empty without one
+ * @throws CtlFailure if arguments are missing or conflict with the environment
+ */
     static WatchLine of(Flags flags, List<String> rest, Map<String, String> environment) {
         if (rest.size() == 1) {
             throw Failures.badArguments(BAD_NUMBER + " (found separator --, but no commands)");
@@ -64,10 +64,9 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
     }
 
     /**
-     * What is wanted.
-     *
-     * @throws NothingToWatch when it makes no sense, which ends no conversation
-     */
+ * Returns the watch options.
+ * @throws NothingToWatch if they are invalid, which does not end an interactive session
+ */
     Wanted wanted() throws NothingToWatch {
         return new Wanted(
                 range(),

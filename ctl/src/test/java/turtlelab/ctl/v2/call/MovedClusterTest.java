@@ -19,7 +19,9 @@ import turtlelab.ctl.wire.Request;
 import turtlelab.ctl.wire.Wire;
 import turtlelab.join.tls.Tls;
 
-/** Where a v2 command asks when none of the members that it knows answers. */
+/**
+ * Endpoint resolution when no known member responds to a v2 command.
+ */
 class MovedClusterTest {
     private static final String GONE = "http://127.9.2.9:1";
 

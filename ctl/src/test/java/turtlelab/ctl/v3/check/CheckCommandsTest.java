@@ -22,7 +22,9 @@ import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Streams;
 
-/** Checks of a second instead of a minute, against a real etcd; {@code VerdictTest} judges. */
+/**
+ * One-second checks against a real etcd; {@code PerfReportTest} covers the thresholds.
+ */
 class CheckCommandsTest {
 
     private static final String HOST = "127.9.3.1";
@@ -100,9 +102,8 @@ class CheckCommandsTest {
     }
 
     /**
-     * Whether this machine was quick enough just now, which is no matter; the last line and the end
-     * must agree on it.
-     */
+ * Whether the check passed. Either is fine, but the last line and the exit must agree.
+ */
     private boolean judged(Flags flags, Load load) throws Exception {
         boolean hasPassed = true;
         try {

@@ -9,7 +9,9 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import turtlelab.ctl.flag.CtlFailure;
 
-/** Ten writes a second are asked for; what came of them is made up. */
+/**
+ * Synthetic results for a load of ten writes a second.
+ */
 class VerdictTest {
 
     private final Tally tally = new Tally();

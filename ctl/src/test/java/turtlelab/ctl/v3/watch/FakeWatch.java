@@ -20,7 +20,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A member whose watches tell what a script says, each stream the next part of it. */
+/**
+ * A fake member whose watch streams each play the next part of a script.
+ */
 final class FakeWatch implements AutoCloseable {
 
     private static final String HOST = "127.9.2.5";
@@ -29,7 +31,9 @@ final class FakeWatch implements AutoCloseable {
     private final Deque<Part> script = new ArrayDeque<>();
     private final List<Long> starts = new ArrayList<>();
 
-    /** What one stream answers, and how it breaks then. */
+    /**
+ * The responses of one stream, and the status that ends it.
+ */
     private record Part(List<WatchResponse> answers, Status end) {}
 
     FakeWatch() {
@@ -48,12 +52,16 @@ final class FakeWatch implements AutoCloseable {
         return HOST + ":" + server.getPort();
     }
 
-    /** The next stream answers this and breaks; the last part is repeated. */
+    /**
+ * Adds the next stream's responses and final status; the last part is repeated.
+ */
     synchronized void says(Status end, WatchResponse... answers) {
         script.add(new Part(List.of(answers), end));
     }
 
-    /** From which revisions it was asked, in order. */
+    /**
+ * The requested start revisions, in order.
+ */
     synchronized List<Long> starts() {
         return List.copyOf(starts);
     }

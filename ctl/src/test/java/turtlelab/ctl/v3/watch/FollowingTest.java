@@ -97,9 +97,11 @@ class FollowingTest {
         assertThat(told).containsExactly("v10", COMPACTED);
     }
 
-    /** All that DNS once named are gone, and it names others by now. */
+    /**
+ * All members that DNS once listed are gone, and it lists others now.
+ */
     @Test
-    @Timeout(60) // one that is not followed looks for it for ever
+    @Timeout(60) // a watch that does not re-resolve would retry forever
     void aClusterThatHasMovedIsFollowedToWhereItIsNow() throws Exception {
         one.says(LOST, created(9), put(4), put(6));
         two.says(LOST, created(9), put(7), compacted(8));

@@ -1,18 +1,30 @@
 package turtlelab.join.auto.sim;
 
-/** Mistakes planted in the loop on purpose, to see whether a run convicts them. */
+/**
+ * A deliberate bug in the reconcile loop, used to check that the simulation detects it.
+ */
 enum Bug {
     NONE(0),
-    /** A deposed leader's decision still counts. */
+    /**
+ * A deposed leader's decision still takes effect.
+ */
     NO_FENCE(750),
-    /** The guard is told that everybody is well. */
+    /**
+ * The guard sees all members as healthy.
+ */
     BLIND_GUARD(0),
-    /** A nominated host gets its vote before it has started, as in mgmt. */
+    /**
+ * A nominated host becomes a voter before it has started, as in mgmt.
+ */
     VOTER_AT_ONCE(0),
-    /** A newcomer that does not start is waited for for ever, as in mgmt. */
+    /**
+ * A new member that does not start is awaited forever, as in mgmt.
+ */
     NO_START_LEASE(0);
 
-    /** From where on to look for a seed that convicts it: one that is rare shall cost no minute. */
+    /**
+ * The first seed to try, so that finding a rarely triggered bug stays fast.
+ */
     final long firstSeed;
 
     Bug(long firstSeed) {

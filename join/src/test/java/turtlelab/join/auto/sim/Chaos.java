@@ -6,8 +6,7 @@ import turtlelab.join.auto.AutoKeys;
 import turtlelab.join.quorum.Voters;
 
 /**
- * What goes wrong. It never takes the quorum itself, nor hits two members within the time in which
- * nobody notices: then whatever takes it is the loop.
+ * A fault injector that never breaks the quorum itself, and never hits two members within the detection time. Any loss of quorum is therefore the reconciler's fault.
  */
 final class Chaos {
     private static final long NOTICED = 3 * SimLoop.BLIND;
@@ -34,7 +33,9 @@ final class Chaos {
         return killed;
     }
 
-    /** Nothing goes wrong any more; what did is repaired, but for one host that may never serve. */
+    /**
+ * Stops injecting and heals all faults, except for one host that may never serve.
+ */
     void end(int size) {
         over = true;
         var spare = world.hosts.size() - size;
@@ -59,13 +60,17 @@ final class Chaos {
         return world.hosts.get(world.chance.nextInt(world.hosts.size()));
     }
 
-    /** The leader more often than its share, since it is the one that acts. */
+    /**
+ * Prefers the leader, since it is the one that acts.
+ */
     private SimHost anyHostOrTheLeader() {
         var leader = world.leader;
         return leader != null && world.chance.nextInt(4) == 0 ? leader : anyHost();
     }
 
-    /** Most kills hit a time at which nothing happens; some shall not. */
+    /**
+ * Times some kills to hit a running plan; most random ones hit an idle period.
+ */
     private void aim() {
         if (world.chance.nextInt(5) == 0) {
             world.after(world.chance.nextLong(1, 400), () -> unlessOver(this::kill));
@@ -93,7 +98,9 @@ final class Chaos {
                 .orElse("volunteer");
     }
 
-    /** As things are, and with whatever one change the loop may make before it notices. */
+    /**
+ * Whether the quorum survives, even after one change made before the failure is detected.
+ */
     private boolean survivable(SimHost host) {
         var now = world.voters();
         var member = world.members.values().stream().filter(it -> it.host() == host).findFirst();
@@ -130,7 +137,9 @@ final class Chaos {
         }
     }
 
-    /** The old leader does not hear of it and carries on with what it has decided. */
+    /**
+ * The old leader is not notified and continues with its plan.
+ */
     private void moveLeader() {
         var others =
                 world.members.values().stream()

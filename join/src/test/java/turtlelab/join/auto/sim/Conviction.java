@@ -1,6 +1,8 @@
 package turtlelab.join.auto.sim;
 
-/** A promise was broken; the message says which, and when. */
+/**
+ * Thrown when a simulation violates an invariant; the message says which, and when.
+ */
 final class Conviction extends RuntimeException {
     private static final long serialVersionUID = 1;
 

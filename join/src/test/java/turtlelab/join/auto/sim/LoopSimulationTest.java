@@ -10,7 +10,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.join.base.Thorough;
 
-/** The loop among hosts that crash, leaders that change and sizes that make no sense. */
+/**
+ * A simulation of the reconciler under host crashes, leader changes and invalid sizes.
+ */
 class LoopSimulationTest {
     private static final long RUNS = 1_000;
 

@@ -8,7 +8,9 @@ import turtlelab.join.auto.AutoKeys;
 import turtlelab.join.auto.Chooser;
 import turtlelab.join.auto.Pace;
 
-/** One run: minutes of chaos, then peace, in which everything must come right. */
+/**
+ * One simulation run: minutes of faults, then a recovery phase in which the cluster must converge.
+ */
 record Run(List<String> trace, Set<String> killed) {
     private static final long CHAOS = 60_000;
 

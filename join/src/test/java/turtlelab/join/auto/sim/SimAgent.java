@@ -4,8 +4,7 @@ import java.util.List;
 import turtlelab.join.auto.AutoKeys;
 
 /**
- * The duty of each host: to offer itself under a lease, to start its server when it finds itself
- * among the members, and to stop it and set its data aside when it no longer does.
+ * A simulated host agent. It volunteers under a lease, starts its server when it becomes a member, and stops it and sets its data aside when it is removed.
  */
 final class SimAgent {
     private static final long LEASE = 10_000;
@@ -39,7 +38,9 @@ final class SimAgent {
         }
     }
 
-    /** With its data it needs nobody's leave. */
+    /**
+ * A host that has its data restarts without a new nomination.
+ */
     private void resume() {
         if (host.data != 0 && !host.serving && !host.starting && !host.broken) {
             start(host.data);

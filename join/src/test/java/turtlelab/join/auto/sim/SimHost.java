@@ -10,7 +10,9 @@ final class SimHost {
     /** The process runs. */
     boolean up;
 
-    /** The identity in its data dir; 0 for none. */
+    /**
+ * The member ID in its data directory; 0 for none.
+ */
     long data;
 
     /** Its server runs. */
@@ -22,13 +24,19 @@ final class SimHost {
     /** Its server never comes up: a taken port, a full disk. */
     boolean broken;
 
-    /** When its server ended, or the host; for how the leader sees it. */
+    /**
+ * When its server or the host stopped, which determines how the leader sees it.
+ */
     long silentSince;
 
-    /** When its learner has the log. */
+    /**
+ * When its learner catches up.
+ */
     long caughtUpAt = NEVER;
 
-    /** Raised by each crash: what an older life began does not go on. */
+    /**
+ * Incremented by each crash, which cancels the work of earlier incarnations.
+ */
     int life;
 
     SimHost(int number) {

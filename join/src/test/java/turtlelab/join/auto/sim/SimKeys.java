@@ -21,7 +21,9 @@ final class SimKeys {
     private long nextExpiry = FOR_EVER;
     private @Nullable Board board;
 
-    /** Whether the keys were as they had to be; else nothing is written. */
+    /**
+ * Applies the write if its conditions hold; returns whether they did.
+ */
     boolean write(Call.Write write, long now) {
         for (var condition : write.conditions()) {
             var cell = cells.get(condition.key());
@@ -83,7 +85,9 @@ final class SimKeys {
         nextExpiry = cells.values().stream().mapToLong(Cell::deadline).min().orElse(FOR_EVER);
     }
 
-    /** A new leader gives every lease its whole time again. */
+    /**
+ * A new leader resets every lease to its full TTL.
+ */
     void spare(long now) {
         cells.replaceAll(
                 (_, it) ->
@@ -97,7 +101,9 @@ final class SimKeys {
                                         now + it.ttl()));
     }
 
-    /** What all keys say; keepalives change nothing of it. */
+    /**
+ * The parsed state of all keys; keepalives do not change it.
+ */
     Board board() {
         if (board == null) {
             board = Board.of(all());

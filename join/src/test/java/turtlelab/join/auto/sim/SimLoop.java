@@ -14,11 +14,12 @@ import turtlelab.join.auto.Situation;
 import turtlelab.join.auto.Step;
 
 /**
- * The loop as each leader runs it: the real decisions and plans, carried out call by call while the
- * world goes on. A deposed leader does not know that it is one and carries on with its plan.
+ * A leader's reconcile loop: real decisions and plans, executed one action at a time while the simulation advances. A deposed leader is unaware of it and continues its plan.
  */
 final class SimLoop {
-    /** Within an election timeout nobody notices that a member is down. */
+    /**
+ * A failure goes undetected for one election timeout.
+ */
     static final long BLIND = 400;
 
     private final World world;
@@ -62,7 +63,9 @@ final class SimLoop {
         }
     }
 
-    /** What the loop itself must never want. */
+    /**
+ * Checks the invariants of a decision.
+ */
     private static void judge(Situation now, Step step) {
         if (step instanceof Step.Nominate(var volunteer)) {
             var marks = now.board().marks();
@@ -111,7 +114,9 @@ final class SimLoop {
                 own && member.host().caughtUpAt <= world.now() && heard(member));
     }
 
-    /** A new leader knows how far somebody is only once it has heard of it in its own term. */
+    /**
+ * A new leader knows a member's progress only after a response in its own term.
+ */
     private boolean heard(SimMember member) {
         return member.alive() || member.host().silentSince > world.electedAt;
     }
@@ -139,7 +144,9 @@ final class SimLoop {
                 });
     }
 
-    /** Now and then a leader stands still for so long that another one is elected meanwhile. */
+    /**
+ * Occasionally a leader stalls long enough for another to be elected.
+ */
     private long delay() {
         var heirs =
                 world.members.values().stream()
@@ -153,7 +160,9 @@ final class SimLoop {
         return world.chance.nextLong(500, 9_000);
     }
 
-    /** Whether it was done and the leader knows. */
+    /**
+ * Whether the action succeeded and the leader learned of it.
+ */
     private boolean done(Call call, long decidedIn) {
         if (!world.decides()) {
             return false;

@@ -10,7 +10,9 @@ record SimMember(long id, SimHost host, boolean learner, boolean started) {
         return new SimMember(id, host, learner, true);
     }
 
-    /** Whether it answers, and as this member. */
+    /**
+ * Whether its server is running with this member's ID.
+ */
     boolean alive() {
         return host.up && host.serving && host.data == id;
     }

@@ -11,8 +11,7 @@ import turtlelab.join.auto.AutoKeys;
 import turtlelab.join.quorum.Voters;
 
 /**
- * Hosts, members and keys as they truly are, virtual time, and what must never happen. Consensus
- * itself is taken for granted: there is one leader at most, and it needs a majority.
+ * The true state of a simulated cluster: hosts, members, keys, virtual time and invariants. Consensus is assumed: there is at most one leader, and it needs a majority.
  */
 final class World {
     private static final int SECOND = 1_000;
@@ -23,10 +22,14 @@ final class World {
     final TreeMap<Long, SimMember> members = new TreeMap<>();
     final List<String> trace = new ArrayList<>();
 
-    /** Of the loop's one change in each pass: what is being carried out, for the chaos to hit. */
+    /**
+ * The phase of the change being executed, for the fault injector to target.
+ */
     String phase = "settled";
 
-    /** Told of each plan that begins. */
+    /**
+ * Notified when a plan begins.
+ */
     Runnable planned = () -> {};
 
     @Nullable SimHost leader;
@@ -72,7 +75,9 @@ final class World {
                 });
     }
 
-    /** Lets time pass. */
+    /**
+ * Advances virtual time.
+ */
     void run(long millis) {
         var end = now + millis;
         while (!agenda.isEmpty() && agenda.peek().at() <= end) {
@@ -104,7 +109,9 @@ final class World {
         return leader != null && healthy >= Voters.quorum(count);
     }
 
-    /** Makes a change of members and judges it: none may take a quorum that was there. */
+    /**
+ * Applies a membership change and checks that it does not lose an existing quorum.
+ */
     void change(String what, Runnable change) {
         var before = voters();
         change.run();
@@ -163,7 +170,9 @@ final class World {
         after(chance.nextLong(50, 700), this::lookForLeader);
     }
 
-    /** The first host founds a cluster of one. */
+    /**
+ * Bootstraps a single-member cluster on the first host.
+ */
     void found(int size) {
         var first = hosts.getFirst();
         first.up = true;

@@ -1,6 +1,5 @@
 /**
- * The loop of automatic clustering among simulated hosts: their crashes, leases and leaders, by a
- * seed. What a run does depends on its seed alone.
+ * Deterministic simulation of automatic clustering, with host crashes, leases and elections. A run depends only on its seed.
  */
 @NullMarked
 package turtlelab.join.auto.sim;

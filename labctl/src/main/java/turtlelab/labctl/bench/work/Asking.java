@@ -2,7 +2,9 @@ package turtlelab.labctl.bench.work;
 
 import java.time.Duration;
 
-/** A load of unary calls over a few connections, spread over the nodes. */
+/**
+ * A workload of unary calls over a few connections, spread over the nodes.
+ */
 public record Asking(Load load) implements Work {
 
     private static final int CONNECTIONS = 6;
@@ -18,7 +20,9 @@ public record Asking(Load load) implements Work {
         return run(targets, ClosedLoop.Bound.of(length));
     }
 
-    /** Does it until it took so long, or so many calls were made. */
+    /**
+ * Runs until the time limit or the call limit is reached.
+ */
     public Measured run(Targets targets, ClosedLoop.Bound bound) throws InterruptedException {
         int count = Math.min(load.clients(), CONNECTIONS);
         try (var connections = Connections.open(targets, count)) {

@@ -16,8 +16,7 @@ import java.util.function.LongConsumer;
 import turtlelab.drivers.exec.LabFailure;
 
 /**
- * Many clients, each of which asks, waits for the answer and asks again. No thread per client: the
- * next call is made where the answer of the last one arrives.
+ * A closed-loop gRPC load generator: each client has one call in flight. There is no thread per client; the response callback starts the next call.
  */
 public final class ClosedLoop {
 
@@ -33,30 +32,32 @@ public final class ClosedLoop {
     private final AtomicLong errors = new AtomicLong();
 
     /**
-     * A loop of this load.
-     *
-     * @param callLimit how long a client waits for an answer
-     */
+ * Creates a loop for this load.
+ * @param callLimit how long a client waits for a response
+ */
     public ClosedLoop(Load load, Connections connections, Duration callLimit) {
         this.load = load;
         this.connections = connections;
         this.callLimit = callLimit;
     }
 
-    /** When clients stop: never ask after this time, nor more often than this. */
+    /**
+ * The limits of a run: a duration and a number of calls.
+ */
     public record Bound(Duration length, long calls) {
 
-        /** As often as can be, for so long. */
+        /**
+ * A time limit only.
+ */
         public static Bound of(Duration length) {
             return new Bound(length, Long.MAX_VALUE);
         }
     }
 
     /**
-     * Runs the load to its bound.
-     *
-     * @param acknowledged is told the {@link System#nanoTime} of every acknowledgement
-     */
+ * Runs the load up to its limit.
+ * @param acknowledged receives the {@link System#nanoTime} of every acknowledgement
+ */
     public Measured run(Bound bound, LongConsumer acknowledged) throws InterruptedException {
         var done = new CountDownLatch(load.clients());
         long start = System.nanoTime();
@@ -67,12 +68,14 @@ public final class ClosedLoop {
         if (!done.await(patience.toMillis(), TimeUnit.MILLISECONDS)) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "%s: clients got no answer for %d s".formatted(load.name(), GRACE.toSeconds()));
+                    "%s: clients got no response for %d s".formatted(load.name(), GRACE.toSeconds()));
         }
         return Measured.of(latencies, System.nanoTime() - start, errors.get());
     }
 
-    /** One of them. */
+    /**
+ * One simulated client.
+ */
     private final class Client<T> implements StreamObserver<T> {
 
         private final ManagedChannel channel;
@@ -105,7 +108,7 @@ public final class ClosedLoop {
             }
         }
 
-        @SuppressWarnings("unchecked") // the answer's type does not matter: it is not looked at
+        @SuppressWarnings("unchecked") // the response is never read, so its type is irrelevant
         private <Q extends MessageLite> void send(Load.Call<Q> call) {
             var options =
                     CallOptions.DEFAULT.withDeadlineAfter(

@@ -20,7 +20,9 @@ public final class Connections implements AutoCloseable {
         this.channels = List.copyOf(channels);
     }
 
-    /** So many connections, the first to the first URL and so on, round and round. */
+    /**
+ * Opens connections to the URLs, round-robin.
+ */
     public static Connections open(Targets targets, int count) {
         var clientUrls = targets.urls();
         var access = new Access(targets.tls(), false, Optional.empty());

@@ -7,8 +7,7 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One key that many watch at the leader. It is written again as soon as everybody has heard of the
- * last write; counted are the events heard, and the time from a write to the last who heard it.
+ * A workload with many watches of one key on the leader. The key is rewritten once all watches have the previous event. It measures events delivered, and the latency to the last watch.
  */
 public record FanOut(int watches, int streams) implements Work {
 

@@ -26,8 +26,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.join.tls.Tls;
 
 /**
- * Many clients, each on a connection of its own, each of which asks, waits for the answer and asks
- * again. They share one event loop and do as little as they can: it is the engine that is measured.
+ * A closed-loop HTTP load generator with one connection per client. Clients share one event loop and do minimal work, so that the engine is what is measured.
  */
 final class HttpLoop implements AutoCloseable {
 
@@ -47,10 +46,9 @@ final class HttpLoop implements AutoCloseable {
     private long start;
 
     /**
-     * The clients of this load.
-     *
-     * @param targets of the nodes, to which the clients connect in turn
-     */
+ * Creates the clients of this workload.
+ * @param targets the nodes, to which clients connect round-robin
+ */
     HttpLoop(V2Keys load, Targets targets, Duration length) {
         this.load = load;
         this.tls = targets.tls();
@@ -59,7 +57,9 @@ final class HttpLoop implements AutoCloseable {
         this.done = new CountDownLatch(load.clients());
     }
 
-    /** Asks for so long as was said, then waits for the answers to the last questions. */
+    /**
+ * Sends requests for the configured time, then waits for the outstanding responses.
+ */
     Measured run() throws InterruptedException {
         start = System.nanoTime();
         for (int i = 0; i < load.clients(); i++) {
@@ -77,7 +77,9 @@ final class HttpLoop implements AutoCloseable {
                 .awaitUninterruptibly(CALL_LIMIT.toMillis());
     }
 
-    /** One of them; after an error it connects anew. Everything happens on the event loop. */
+    /**
+ * One client, which reconnects after an error. Confined to the event loop.
+ */
     private final class Client {
 
         private final URI node;
@@ -87,7 +89,9 @@ final class HttpLoop implements AutoCloseable {
             this.node = node;
         }
 
-        /** Where the node's URL wants it. */
+        /**
+ * Adds TLS if the node's URL requires it.
+ */
         void secure(Channel channel) {
             if (Tls.isWantedBy(node.toString())) {
                 var engine = tls.context().createSSLEngine(node.getHost(), node.getPort());
@@ -155,7 +159,9 @@ final class HttpLoop implements AutoCloseable {
         }
     }
 
-    /** What a connection reads and writes. */
+    /**
+ * The handlers of a connection.
+ */
     private static final class Pipeline extends ChannelInitializer<Channel> {
 
         private final Client client;
@@ -201,7 +207,7 @@ final class HttpLoop implements AutoCloseable {
 
         @Override
         public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
-            var _ = context.close(); // which is counted
+            var _ = context.close(); // the disconnect counts as an error
         }
     }
 }

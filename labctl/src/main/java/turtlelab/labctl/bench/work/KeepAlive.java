@@ -13,8 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Clients each of which keeps a lease of its own alive on a stream of its own, again as soon as it
- * was answered.
+ * A closed-loop keepalive workload in which each client has its own lease and stream.
  */
 public record KeepAlive(int clients) implements Work {
 
@@ -82,7 +81,7 @@ public record KeepAlive(int clients) implements Work {
         Client(Run run, long lease, LeaseGrpc.LeaseStub node) {
             this.run = run;
             this.request = LeaseKeepAliveRequest.newBuilder().setID(lease).build();
-            this.requests = node.leaseKeepAlive(this); // Answers only what was asked.
+            this.requests = node.leaseKeepAlive(this); // no callback before the first request
         }
 
         void next() {

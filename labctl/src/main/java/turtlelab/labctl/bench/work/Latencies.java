@@ -3,8 +3,7 @@ package turtlelab.labctl.bench.work;
 import java.util.concurrent.atomic.AtomicLongArray;
 
 /**
- * How long many things took, kept as counts in buckets that grow with the length: at most 3 % off,
- * in constant memory. Safe for use by many threads.
+ * A latency histogram with logarithmic buckets: at most 3 % error, in constant memory. Thread-safe.
  */
 final class Latencies {
 
@@ -28,10 +27,9 @@ final class Latencies {
     }
 
     /**
-     * The length that this part of all did not exceed, in nanoseconds; 0 when there are none.
-     *
-     * @param part between 0 and 1: 0.5 is the median
-     */
+ * The latency at this quantile, in nanoseconds; 0 if the histogram is empty.
+ * @param part between 0 and 1: 0.5 is the median
+ */
     long quantile(double part) {
         long wanted = (long) Math.ceil(count() * part);
         long seen = 0;

@@ -9,25 +9,35 @@ import io.etcd.jetcd.api.RangeRequest;
 import io.etcd.jetcd.api.TxnRequest;
 import io.grpc.MethodDescriptor;
 
-/** What clients do all the time, each waiting for an answer before it asks again. */
+/**
+ * A pattern of unary calls for closed-loop clients.
+ */
 public sealed interface Load {
 
     /** How many distinct keys there are. */
     int KEYS = 10_000;
 
-    /** Clients at work at once. */
+    /**
+ * The number of concurrent clients.
+ */
     int clients();
 
-    /** As it is called in the report. */
+    /**
+ * The name in the report.
+ */
     String name();
 
-    /** The n-th thing to ask for. */
+    /**
+ * The n-th call.
+ */
     Call<?> call(long n);
 
     /** A unary call that is ready to be made. */
     record Call<T extends MessageLite>(MethodDescriptor<T, ? extends MessageLite> method, T body) {}
 
-    /** Writes a value of so many bytes to one key after the other. */
+    /**
+ * Puts of one value to each key in turn.
+ */
     record Put(int clients, int keys, ByteString value) implements Load {
 
         /** Writes 256 bytes to one of {@link #KEYS} keys after the other. */
@@ -76,7 +86,9 @@ public sealed interface Load {
         }
     }
 
-    /** Writes two keys and reads two others where a third one is as expected. */
+    /**
+ * Transactions that compare one key, write two and read two.
+ */
     record Txn(int clients) implements Load {
 
         @Override

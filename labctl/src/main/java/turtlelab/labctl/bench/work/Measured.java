@@ -1,14 +1,15 @@
 package turtlelab.labctl.bench.work;
 
 /**
- * What one run of a load showed.
- *
- * @param perSecond acknowledged calls
- * @param errors calls that failed
+ * The result of one run of a workload.
+ * @param perSecond acknowledged calls per second
+ * @param errors the number of failed calls
  */
 public record Measured(double perSecond, long p50Nanos, long p99Nanos, long errors) {
 
-    /** A run of so long, in which these calls were acknowledged and so many failed. */
+    /**
+ * Computes the result from the latencies, the elapsed time and the error count.
+ */
     static Measured of(Latencies acknowledged, long nanos, long errors) {
         return new Measured(
                 acknowledged.count() / (nanos / 1e9),

@@ -11,7 +11,9 @@ import io.netty.handler.codec.http.HttpVersion;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 
-/** Clients of the v2 API, each of which writes or reads one key after the other. */
+/**
+ * A workload of v2 API clients, each of which writes or reads one key after the other.
+ */
 public record V2Keys(int clients, boolean writing) implements Work {
 
     private static final ByteBuf VALUE =
@@ -32,7 +34,9 @@ public record V2Keys(int clients, boolean writing) implements Work {
         }
     }
 
-    /** The n-th request of all, to a node of that authority. */
+    /**
+ * The n-th request, with {@code authority} as its Host header.
+ */
     FullHttpRequest request(long n, String authority) {
         var path = "/v2/keys/bench/%08d".formatted(n % Load.KEYS);
         var request =
@@ -51,7 +55,9 @@ public record V2Keys(int clients, boolean writing) implements Work {
         return request;
     }
 
-    /** Whether an answer of this status is what was asked for. */
+    /**
+ * Whether this HTTP status counts as success.
+ */
     boolean isGood(int status) {
         return status < 300 || (!writing && status == 404);
     }

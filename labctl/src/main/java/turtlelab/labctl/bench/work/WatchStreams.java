@@ -17,8 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Many watches of one key on a few streams. Answers are counted, not looked at: that would cost the
- * machine more than sending them does.
+ * A set of watches of one key on a few streams. Responses are counted but not parsed, which would cost more CPU than sending them.
  */
 public final class WatchStreams implements AutoCloseable {
 
@@ -32,7 +31,9 @@ public final class WatchStreams implements AutoCloseable {
     private final AtomicLong answers = new AtomicLong();
     private final AtomicLong broken = new AtomicLong();
 
-    /** Opens so many watches, in turn on so many streams, and waits until all are there. */
+    /**
+ * Opens the watches round-robin on the streams, and waits until all are created.
+ */
     public WatchStreams(Connections connections, ByteString key, int watches, int streams)
             throws InterruptedException {
         for (int i = 0; i < streams; i++) {
@@ -51,7 +52,9 @@ public final class WatchStreams implements AutoCloseable {
         awaitAnswers(watches);
     }
 
-    /** Waits until so many answers have come in all. */
+    /**
+ * Waits until the total number of responses reaches {@code count}.
+ */
     void awaitAnswers(long count) throws InterruptedException {
         long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
         synchronized (answers) {
@@ -59,7 +62,7 @@ public final class WatchStreams implements AutoCloseable {
                 long left = deadline - System.nanoTime();
                 if (left <= 0 || broken.get() > 0) {
                     throw new IllegalStateException(
-                            "%d of %d answers to watches, %d streams broken"
+                            "%d of %d watch responses, %d streams failed"
                                     .formatted(answers.get(), count, broken.get()));
                 }
                 answers.wait(Math.max(1, Math.min(1000, left / 1_000_000)));
@@ -96,7 +99,7 @@ public final class WatchStreams implements AutoCloseable {
 
         @Override
         public InputStream stream(Integer size) {
-            throw new UnsupportedOperationException("answers are received, never sent");
+            throw new UnsupportedOperationException("responses are only received, never sent");
         }
 
         @Override
@@ -104,7 +107,7 @@ public final class WatchStreams implements AutoCloseable {
             try {
                 return answer.available();
             } catch (IOException e) {
-                throw new IllegalStateException("bytes that are in memory", e);
+                throw new IllegalStateException("cannot read an in-memory response", e);
             }
         }
     }

@@ -2,16 +2,19 @@ package turtlelab.labctl.bench.work;
 
 import java.time.Duration;
 
-/** Something that clients do all the time, to be measured. */
+/**
+ * A workload to be measured.
+ */
 public interface Work {
 
-    /** As it is called in the report. */
+    /**
+ * The name in the report.
+ */
     String name();
 
     /**
-     * Does it for so long.
-     *
-     * @param targets of the nodes, the leader's first
-     */
+ * Runs the workload for this duration.
+ * @param targets the nodes, the leader first
+ */
     Measured run(Targets targets, Duration length) throws InterruptedException;
 }

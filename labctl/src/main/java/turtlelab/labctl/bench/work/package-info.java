@@ -1,4 +1,6 @@
-/** What clients do all the time, while it is counted and timed. */
+/**
+ * Benchmark workloads, with their throughput and latency measurement.
+ */
 @NullMarked
 package turtlelab.labctl.bench.work;
 

@@ -5,13 +5,11 @@ import picocli.CommandLine.Command;
 /** {@code labctl auto}. */
 @Command(
         name = "auto",
-        header = "Look at an automatic cluster and lead it: how many members, and who.",
+        header = "Inspect and control the size and members of an automatic cluster.",
         description = {
-            "Hosts started with turtled's --seeds volunteer; the leader makes as many of them"
-                    + " members as are wanted, and lets members go that are dead, leave or are too"
-                    + " many. Each step asks the quorum guard first."
+            "Hosts started with turtled's --seeds volunteer. The leader adds them until the cluster has the desired size, and removes dead, leaving or surplus members. The quorum guard checks each step first."
         },
-        synopsisSubcommandLabel = "VERB",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             AutoStatusCommand.class,
             AutoSizeCommand.class,

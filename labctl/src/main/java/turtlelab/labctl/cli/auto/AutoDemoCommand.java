@@ -18,12 +18,9 @@ import turtlelab.labctl.lab.Engine;
 /** {@code labctl auto demo}. */
 @Command(
         name = "demo",
-        header = "Play the example of the post: four terminals in one.",
+        header = "Run the blog post's four-terminal example in one terminal.",
         description = {
-            "Starts hosts on this machine on the post's own ports (2379 and on), waits for the"
-                    + " cluster, raises the size and lowers it again, shows the journal, and ends"
-                    + " every process it started. What it types is printed, to be typed again."
-                    + " Nothing is left behind, but logs when it fails."
+            "Starts local hosts on the post's ports (2379 and up), waits for the cluster, grows and shrinks it, shows the decision history, and stops every process it started. Each command is printed so that you can repeat it. Nothing is left behind, except logs after a failure."
         },
         footer = {"%nExamples:", "  labctl auto demo", "  labctl auto demo --hosts 5 --stay"})
 final class AutoDemoCommand implements Callable<Integer> {
@@ -40,7 +37,7 @@ final class AutoDemoCommand implements Callable<Integer> {
             names = "--size",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Members at first (default: ${DEFAULT-VALUE}).")
+            description = "Initial cluster size (default: ${DEFAULT-VALUE}).")
     private int size = 3;
 
     @Option(names = "--stay", description = "Leave the hosts running until Ctrl-C.")
@@ -49,7 +46,7 @@ final class AutoDemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (hosts < 2 || hosts > 9 || size < 1 || size > hosts) {
-            throw Given.wrong("use --hosts 2 to 9, and --size 1 to as many as hosts");
+            throw Given.wrong("use --hosts 2 to 9, and --size 1 to the number of hosts");
         }
         var surroundings = run.session().surroundings();
         try {
@@ -63,7 +60,7 @@ final class AutoDemoCommand implements Callable<Integer> {
                 play(demo);
                 Runtime.getRuntime().removeShutdownHook(hook);
             }
-            Tree.remove(folder); // a demo that failed keeps its logs, and has told where they are
+            Tree.remove(folder); // a failed demo keeps its logs, and has printed their path
         } catch (IOException e) {
             throw new LabFailure(LabFailure.Kind.UNAVAILABLE, "the demo: " + e.getMessage(), e);
         }
@@ -80,7 +77,7 @@ final class AutoDemoCommand implements Callable<Integer> {
         var history = demo.cluster().history(20);
         HistoryTable.of(history, run.session().terminal().width()).forEach(run::print);
         if (stay) {
-            run.tell("the hosts stay until Ctrl-C");
+            run.tell("the hosts keep running until Ctrl-C");
             run.stay();
         }
     }

@@ -20,7 +20,7 @@ import turtlelab.labctl.cli.open.ThisRun;
 @Command(
         name = "explain",
         header =
-                "Tell what the leader is about to do, or what it waits for, with the guard's sums.",
+                "Show the leader's next step or what it waits for, with the quorum calculation.",
         footer = {"%nExample:", "  labctl auto explain"})
 final class AutoExplainCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();
@@ -39,13 +39,12 @@ final class AutoExplainCommand implements Callable<Integer> {
     }
 
     /**
-     * All that can be said.
-     *
-     * @param sums of the members that have a vote
-     * @param from the key that says how many are wanted; empty where nobody has said
-     * @param hosts by what they are
-     * @param step what the leader is about to do; empty where none has thought yet
-     */
+ * The output of the command.
+ * @param sums the quorum arithmetic of the voting members
+ * @param from the key that sets the desired size; empty for the default
+ * @param hosts host names by state
+ * @param step the leader's next step; empty if no leader has decided yet
+ */
     private record Told(
             String sums,
             int wanted,
@@ -82,13 +81,13 @@ final class AutoExplainCommand implements Callable<Integer> {
         List<String> lines() {
             var lines = new ArrayList<String>();
             lines.add("members: " + sums);
-            lines.add("wanted: %d, as %s says".formatted(wanted, name(from)));
+            lines.add("wanted: %d, from %s".formatted(wanted, name(from)));
             lines.add(ignored.isEmpty() ? "" : "ignored: " + ignored);
             lines.add(hint.isEmpty() ? "" : "hint: " + hint);
             lines.add("hosts: " + shown());
             lines.add(
                     step.isEmpty()
-                            ? "no leader has thought yet"
+                            ? "no leader has made a decision yet"
                             : "step: %s, since %s (term %d)".formatted(step, why, term));
             lines.add(guard.isEmpty() ? "" : "guard: " + guard);
             lines.removeIf(String::isEmpty);

@@ -12,8 +12,8 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl auto history}. */
 @Command(
         name = "history",
-        header = "Show what was decided, when in the order of things, and why.",
-        description = "The journal lives in the cluster and keeps the last 200 decisions.",
+        header = "Show the leader's decisions in order, with their reasons.",
+        description = "The history is stored in the cluster and keeps the last 200 decisions.",
         footer = {"%nExample:", "  labctl auto history -n 5"})
 final class AutoHistoryCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();

@@ -5,12 +5,16 @@ import turtlelab.labctl.auto.AutoCluster;
 import turtlelab.labctl.auto.HostRow;
 import turtlelab.labctl.cli.open.Given;
 
-/** A host that the cluster has heard of. */
+/**
+ * An argument that names a host of the cluster.
+ */
 final class AutoHost {
     @Parameters(paramLabel = "HOST", description = "Its name, as `labctl auto status` shows it.")
     private String name = "";
 
-    /** The name, after a look whether there is such a host: a slip would be obeyed in silence. */
+    /**
+ * The name, checked against the known hosts, since a typo would be accepted silently.
+ */
     String known(AutoCluster cluster) throws InterruptedException {
         var names = cluster.look().hosts().stream().map(HostRow::name).toList();
         if (!names.contains(name)) {

@@ -7,9 +7,13 @@ import turtlelab.labctl.auto.AutoCluster;
 import turtlelab.labctl.cli.open.Endpoints;
 import turtlelab.labctl.cli.open.LabOptions;
 
-/** Which cluster, and for whom the answer is. */
+/**
+ * The options that select the cluster and the output format.
+ */
 final class AutoOptions {
-    /** Where the first host of the post's example serves. */
+    /**
+ * The client URL of the first host in the blog post's example.
+ */
     private static final String FIRST_HOST = "http://%s:2379";
 
     @Mixin private final Endpoints endpoints = new Endpoints();

@@ -12,7 +12,7 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl auto pause}. */
 @Command(
         name = "pause",
-        header = "Let no member come or go until `labctl auto resume`.",
+        header = "Pause membership changes until `labctl auto resume`.",
         footer = {"%nExample:", "  labctl auto pause moving the rack"})
 final class AutoPauseCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();
@@ -21,8 +21,8 @@ final class AutoPauseCommand implements Callable<Integer> {
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "WHY",
-            description = "Shown to whoever wonders (default: by hand).")
+            paramLabel = "REASON",
+            description = "The reason, shown in the status (default: by hand).")
     private List<String> words = List.of();
 
     @Override

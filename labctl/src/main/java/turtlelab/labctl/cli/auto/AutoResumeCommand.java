@@ -10,7 +10,7 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl auto resume}. */
 @Command(
         name = "resume",
-        header = "Let members come and go again.",
+        header = "Resume automatic membership changes.",
         footer = {"%nExample:", "  labctl auto resume"})
 final class AutoResumeCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();

@@ -10,8 +10,8 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl auto revoke}. */
 @Command(
         name = "revoke",
-        header = "Take a host's offer back: it leaves, stays a client, and is not nominated.",
-        description = "A leader hands over first. Whom the quorum needs stays until it does not.",
+        header = "Bar a host from membership: it leaves, stays a client, and is not nominated.",
+        description = "A leader transfers leadership first. A member stays while the quorum needs it.",
         footer = {"%nExample:", "  labctl auto revoke h2"})
 final class AutoRevokeCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();
@@ -25,7 +25,7 @@ final class AutoRevokeCommand implements Callable<Integer> {
         var name = host.known(cluster);
         cluster.revoke(name);
         run.tell(
-                "%s shall be no member; `labctl auto volunteer %s` takes that back"
+                "%s is barred from membership; `labctl auto volunteer %s` undoes that"
                         .formatted(name, name));
         return ExitCodes.OK;
     }

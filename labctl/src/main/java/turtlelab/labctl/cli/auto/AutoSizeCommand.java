@@ -16,17 +16,16 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl auto size}. */
 @Command(
         name = "size",
-        header = "Show how many members are wanted, or ask for another number.",
+        header = "Show or set the desired number of members.",
         description =
-                "The same as `etcdctl put /_mgmt/idealClusterSize N`, but nonsense is refused here"
-                        + " instead of ignored there.",
+                "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is rejected instead of ignored.",
         footer = {"%nExamples:", "  labctl auto size", "  labctl auto size 5"})
 final class AutoSizeCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "N", description = "Members wanted, 1 to 65535.")
+    @Parameters(arity = "0..1", paramLabel = "N", description = "Desired number of members, 1 to 65535.")
     private Optional<String> wanted = Optional.empty();
 
     @Override
@@ -45,7 +44,7 @@ final class AutoSizeCommand implements Callable<Integer> {
         run.print(
                 options.json() ? Json.write(Map.of("wanted", size.wanted())) : "" + size.wanted());
         if (wanted.isPresent() && !options.json()) {
-            run.tell("that many members are wanted now; `labctl auto status` shows how far it is");
+            run.tell("the desired size is set; `labctl auto status` shows the progress");
         }
         size.complaint().ifPresent(it -> run.tell("ignored: " + it));
         size.hint().ifPresent(it -> run.tell("hint: " + it));

@@ -16,8 +16,8 @@ import turtlelab.labctl.render.Table;
 /** {@code labctl auto status}. */
 @Command(
         name = "status",
-        header = "List the hosts: who is a member, who waits, who is left alone.",
-        description = "Exit code 5 when there are not as many members as wanted.",
+        header = "List the hosts and their membership states.",
+        description = "Exits with 5 if the number of members differs from the desired size.",
         footer = {"%nExamples:", "  labctl auto status", "  labctl auto status --json"})
 final class AutoStatusCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();

@@ -10,7 +10,7 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl auto volunteer}. */
 @Command(
         name = "volunteer",
-        header = "Let a host be a member again: after a revoke, or before its penalty is over.",
+        header = "Make a host eligible again, after a revoke or before its penalty expires.",
         footer = {"%nExample:", "  labctl auto volunteer h2"})
 final class AutoVolunteerCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();

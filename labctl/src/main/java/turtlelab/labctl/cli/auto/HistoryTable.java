@@ -4,7 +4,9 @@ import java.util.List;
 import turtlelab.join.auto.Entry;
 import turtlelab.labctl.render.Table;
 
-/** The journal's decisions, as people read them. */
+/**
+ * A table of an automatic cluster's decision history.
+ */
 final class HistoryTable {
     private HistoryTable() {}
 

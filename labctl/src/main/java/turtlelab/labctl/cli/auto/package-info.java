@@ -1,4 +1,6 @@
-/** {@code labctl auto}: automatic clustering looked at, led, and shown. */
+/**
+ * The subcommands of {@code labctl auto}, which inspect and control automatic clustering.
+ */
 @NullMarked
 package turtlelab.labctl.cli.auto;
 

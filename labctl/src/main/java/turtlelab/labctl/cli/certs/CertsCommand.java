@@ -11,9 +11,9 @@ import turtlelab.labctl.lab.action.Certify;
 /** {@code labctl certs}. */
 @Command(
         name = "certs",
-        header = "Make, show, renew, revoke and spoil the lab's certificates.",
-        description = "They lie in the state folder, and go when the lab is taken down.",
-        synopsisSubcommandLabel = "VERB",
+        header = "Create, show, renew, revoke and invalidate certificates.",
+        description = "The certificates are in the state folder, and are removed by `labctl down`.",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             CertsCreateCommand.class,
             CertsShowCommand.class,
@@ -26,12 +26,14 @@ import turtlelab.labctl.lab.action.Certify;
             "%nExamples:",
             "  labctl up --tls",
             "  labctl certs show",
-            "  labctl certs spoil turtle2"
+            "  labctl certs invalidate turtle2"
         })
 public final class CertsCommand {
     static final String NAMES = "Certificates, nodes or users: turtle1-peer, turtle1, alice.";
 
-    /** Changes certificates, brings them to the nodes, and tells of it. */
+    /**
+ * Changes certificates, copies them to the nodes, and prints the result.
+ */
     static int change(
             LabOptions options,
             Certify certify,
@@ -43,7 +45,7 @@ public final class CertsCommand {
         certify.deliver();
         var out = options.session().streams().out();
         which.forEach(it -> out.println(it.name() + ": " + done));
-        out.println("It counts for new connections; `labctl restart NODE` ends those that stand.");
+        out.println("This affects new connections; `labctl restart NODE` closes existing ones.");
         return ExitCodes.OK;
     }
 }

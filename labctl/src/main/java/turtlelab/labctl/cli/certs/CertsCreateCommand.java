@@ -15,8 +15,8 @@ import turtlelab.labctl.lab.action.Certify;
 /** {@code labctl certs create}. */
 @Command(
         name = "create",
-        header = "Make the authority and all certificates that are missing.",
-        description = "`labctl up --tls` does it by itself. Safe to repeat.",
+        header = "Create the CA and all missing certificates.",
+        description = "`labctl up --tls` does this automatically. Safe to repeat.",
         footer = {
             "%nExamples:",
             "  labctl certs create",
@@ -30,7 +30,7 @@ final class CertsCreateCommand implements Callable<Integer> {
     @Option(
             names = "--user",
             paramLabel = "NAME",
-            description = "Also one that names this user. May be repeated.")
+            description = "Also issue a client certificate for this user. May be repeated.")
     private List<String> users = List.of();
 
     @Override

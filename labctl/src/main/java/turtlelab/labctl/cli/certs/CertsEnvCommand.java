@@ -14,13 +14,13 @@ import turtlelab.labctl.lab.action.Certify;
 /** {@code labctl certs env}. */
 @Command(
         name = "env",
-        header = "Print the variables that let any etcdctl into the lab.",
+        header = "Print the variables that any etcdctl needs for the lab.",
         description = "For a shell: eval \"$(labctl certs env)\"",
         footer = {"%nExamples:", "  labctl certs env", "  labctl certs env alice"})
 final class CertsEnvCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Parameters(arity = "0..1", paramLabel = "USER", description = "Whose certificate (root).")
+    @Parameters(arity = "0..1", paramLabel = "USER", description = "The user whose certificate to use (root).")
     private String user = "root";
 
     @Override

@@ -12,7 +12,7 @@ import turtlelab.labctl.lab.action.Certify;
 /** {@code labctl certs renew}. */
 @Command(
         name = "renew",
-        header = "Issue certificates anew; no node has to restart.",
+        header = "Reissue certificates; no node has to restart.",
         description = "Without names: all that were not revoked.",
         footer = {"%nExamples:", "  labctl certs renew", "  labctl certs renew turtle2 --days 30"})
 final class CertsRenewCommand implements Callable<Integer> {

@@ -12,8 +12,8 @@ import turtlelab.labctl.lab.action.Certify;
 /** {@code labctl certs revoke}. */
 @Command(
         name = "revoke",
-        header = "Have all nodes refuse a certificate, and those before it.",
-        description = "`labctl certs renew NAME` makes a new one, with a new key.",
+        header = "Revoke a certificate and its predecessors on all nodes.",
+        description = "`labctl certs renew NAME` issues a new one, with a new key.",
         footer = {"%nExamples:", "  labctl certs revoke alice"})
 final class CertsRevokeCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();

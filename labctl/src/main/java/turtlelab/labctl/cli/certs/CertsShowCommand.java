@@ -22,8 +22,8 @@ import turtlelab.labctl.render.Table;
 /** {@code labctl certs show}. */
 @Command(
         name = "show",
-        header = "Tell whom each certificate is for, and when it expires.",
-        description = "Those of nodes are read where the nodes have them.",
+        header = "Show the subject and expiry date of each certificate.",
+        description = "Node certificates are read from the nodes.",
         footer = {"%nExamples:", "  labctl certs show", "  labctl certs show --json"})
 final class CertsShowCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();

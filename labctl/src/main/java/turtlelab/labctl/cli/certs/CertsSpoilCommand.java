@@ -12,15 +12,17 @@ import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.lab.action.Certify;
 
-/** {@code labctl certs spoil}. */
+/**
+ * {@code labctl certs invalidate}.
+ */
 @Command(
         name = "invalidate",
-        header = "Put a wrong certificate in the place of a good one.",
-        description = "`labctl doctor` finds it, `labctl certs renew` heals it.",
+        header = "Replace a valid certificate with an invalid one.",
+        description = "`labctl doctor` finds it, `labctl certs renew` fixes it.",
         footer = {
             "%nExamples:",
-            "  labctl certs spoil turtle2",
-            "  labctl certs spoil turtle1-server --as other-host"
+            "  labctl certs invalidate turtle2",
+            "  labctl certs invalidate turtle1-server --as other-host"
         })
 final class CertsSpoilCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
@@ -47,6 +49,6 @@ final class CertsSpoilCommand implements Callable<Integer> {
                 certify,
                 which,
                 it -> lab.authority().spoil(it, flaw),
-                "spoilt (" + flaw + ")");
+                "invalidated (" + flaw + ")");
     }
 }

@@ -5,14 +5,16 @@ import picocli.CommandLine.Option;
 import turtlelab.labctl.cert.Authority;
 import turtlelab.labctl.cli.open.Given;
 
-/** How long new certificates count. */
+/**
+ * The option for the validity period of new certificates.
+ */
 final class Life {
     private static final int MOST_DAYS = 3650;
 
     @Option(
             names = "--days",
             paramLabel = "N",
-            description = "How long they count (${DEFAULT-VALUE}).")
+            description = "Validity period in days (${DEFAULT-VALUE}).")
     private long days = Authority.USUAL_LIFE.toDays();
 
     Duration length() {

@@ -1,4 +1,6 @@
-/** The verbs of {@code labctl certs}. */
+/**
+ * The subcommands of {@code labctl certs}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.certs;
 

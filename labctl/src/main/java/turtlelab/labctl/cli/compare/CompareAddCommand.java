@@ -11,14 +11,13 @@ import turtlelab.labctl.compare.Additions;
 /** {@code labctl compare add}. */
 @Command(
         name = "add",
-        header = "One node becomes two: as a voter at once, and as a learner first.",
+        header = "Grow from one node to two: as a voter, and as a learner first.",
         description =
-                "A voter counts from the moment it is added: writes stop until its daemon runs. A"
-                        + " learner counts when it has caught up.",
+                "A voter counts toward the quorum as soon as it is added: writes stop until its daemon runs. A learner counts only after it has caught up.",
         footer = {
             "%nExamples:",
             "  labctl compare add",
-            "  labctl compare add --engine etcd --hesitate 5s",
+            "  labctl compare add --engine etcd --start-delay 5s",
             "  labctl compare add --json"
         })
 final class CompareAddCommand implements Callable<Integer> {
@@ -30,7 +29,7 @@ final class CompareAddCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "2s",
             description =
-                    "Between adding the member and starting it, as people do (${DEFAULT-VALUE}).")
+                    "Delay between adding the member and starting it (${DEFAULT-VALUE}).")
     private String hesitate = "";
 
     @Override

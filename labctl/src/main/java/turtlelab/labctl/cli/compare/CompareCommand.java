@@ -5,16 +5,14 @@ import picocli.CommandLine.Command;
 /** {@code labctl compare}. */
 @Command(
         name = "compare",
-        header = "Do one thing in two ways, and draw what clients notice of each.",
+        header = "Run an operation in two ways, and chart the effect on clients.",
         description =
-                "Raises labs of its own in a temporary folder, on loopback addresses that nobody"
-                        + " has, writes to them ten times a second meanwhile, and removes"
-                        + " everything. Your lab is not touched.",
-        synopsisSubcommandLabel = "WHAT",
+                "Creates labs in a temporary folder on unused loopback addresses, writes to them ten times a second during the operation, and removes everything. Your lab is not touched.",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {CompareAddCommand.class, CompareStartCommand.class},
         footer = {
             "%nExamples:",
-            "  labctl compare add                  the hole between one and two",
-            "  labctl compare start --apart 3s     all at once, or one after the other"
+            "  labctl compare add                  the outage from one node to two",
+            "  labctl compare start --stagger 3s   all at once, or one after the other"
         })
 public final class CompareCommand {}

@@ -11,7 +11,9 @@ import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.action.SpareLab;
 import turtlelab.labctl.render.Progress;
 
-/** What all comparisons have in common. */
+/**
+ * The options shared by all comparisons.
+ */
 @Command
 final class CompareOptions {
 
@@ -37,12 +39,16 @@ final class CompareOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec verb;
 
-    /** One that is to be made, telling how far it has got. */
+    /**
+ * A task that runs a comparison and reports its progress.
+ */
     interface Making {
         Comparison run(Engine engine, String heap, Progress progress) throws InterruptedException;
     }
 
-    /** Makes it and prints it. */
+    /**
+ * Runs the comparison and prints it.
+ */
     void print(Making making) throws InterruptedException {
         if (verb == null) {
             throw new IllegalStateException("used outside of a command line");

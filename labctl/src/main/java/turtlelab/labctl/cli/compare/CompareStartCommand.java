@@ -11,14 +11,13 @@ import turtlelab.labctl.compare.Starts;
 /** {@code labctl compare start}. */
 @Command(
         name = "start",
-        header = "Nodes start for the first time: all at once, and one after the other.",
+        header = "Bootstrap a cluster: all nodes at once, and one after the other.",
         description =
-                "Tells the time to the first leader, from the first start and from the start that"
-                        + " made a quorum. Until then nobody can write, however many wait.",
+                "Reports the time to the first leader, from the first start and from the start that completed a quorum. No write succeeds until then.",
         footer = {
             "%nExamples:",
             "  labctl compare start",
-            "  labctl compare start --apart 3s --nodes 5 --engine etcd",
+            "  labctl compare start --stagger 3s --nodes 5 --engine etcd",
             "  labctl compare start --json"
         })
 final class CompareStartCommand implements Callable<Integer> {
@@ -29,7 +28,7 @@ final class CompareStartCommand implements Callable<Integer> {
             names = "--stagger",
             paramLabel = "DURATION",
             defaultValue = "2s",
-            description = "From one start to the next (${DEFAULT-VALUE}).")
+            description = "Delay between node starts (${DEFAULT-VALUE}).")
     private String apart = "";
 
     @Option(

@@ -1,4 +1,6 @@
-/** The verbs of {@code labctl compare}. */
+/**
+ * The subcommands of {@code labctl compare}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.compare;
 

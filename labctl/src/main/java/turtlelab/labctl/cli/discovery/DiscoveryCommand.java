@@ -6,7 +6,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "discovery",
         header = "Serve and use a discovery service, where new members find each other.",
-        synopsisSubcommandLabel = "VERB",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             ServeCommand.class,
             NewCommand.class,

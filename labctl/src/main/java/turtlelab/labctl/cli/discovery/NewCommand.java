@@ -18,8 +18,7 @@ import turtlelab.labctl.cli.open.ThisRun;
         name = "new",
         header = "Ask a discovery service for a new token and print its URL.",
         description =
-                "Asks labctl's own service, a turtled (which has /new as well), or any other that"
-                        + " speaks etcd's protocol.",
+                "Works with labctl's own service, a turtled (which also serves /new), or any other service that implements etcd's discovery protocol.",
         footer = {
             "%nExamples:",
             "  labctl discovery new --size 5",
@@ -42,7 +41,7 @@ final class NewCommand implements Callable<Integer> {
             names = "--size",
             paramLabel = "N",
             defaultValue = "3",
-            description = "Members of the cluster to be (default: ${DEFAULT-VALUE}).")
+            description = "Size of the new cluster (default: ${DEFAULT-VALUE}).")
     private int size;
 
     @Override
@@ -55,7 +54,7 @@ final class NewCommand implements Callable<Integer> {
                         reply.status() < 500
                                 ? LabFailure.Kind.CONFIGURATION
                                 : LabFailure.Kind.UNAVAILABLE,
-                        "%s answered %d: %s"
+                        "%s returned %d: %s"
                                 .formatted(server, reply.status(), reply.body().strip()));
             }
             run.print(reply.body().strip());

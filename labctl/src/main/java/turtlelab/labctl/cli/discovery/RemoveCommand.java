@@ -11,7 +11,7 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl discovery rm}. */
 @Command(
         name = "rm",
-        header = "Take entries away from a token.",
+        header = "Remove registrations from a token.",
         description =
                 "Membership is not touched: this only corrects what later joiners will read. Safe"
                         + " to repeat.",

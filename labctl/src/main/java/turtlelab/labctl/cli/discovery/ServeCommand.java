@@ -17,9 +17,8 @@ import turtlelab.labctl.discovery.Tokens;
         name = "serve",
         header = "Run a discovery service until Ctrl-C.",
         description = {
-            "It speaks etcd's protocol: /new?size=N makes a token, members register below it. All"
-                    + " is kept in memory: a service that restarts has forgotten its tokens.",
-            "%nThe fault flags make it slow, failing or stale, to see what nodes make of it."
+            "It implements etcd's protocol: /new?size=N creates a token, and members register under it. State is kept in memory, so a restart loses all tokens.",
+            "%nThe fault flags make it slow, failing or stale, to show how nodes react."
         },
         footer = {
             "%nExamples:",
@@ -42,34 +41,34 @@ final class ServeCommand implements Callable<Integer> {
     @Option(
             names = "--advertise",
             paramLabel = "URL",
-            description = "What tokens begin with; else where it listens.")
+            description = "Base URL of tokens (default: the listen address).")
     private String advertise = "";
 
     @Option(
             names = "--token-ttl",
             paramLabel = "DURATION",
             defaultValue = "168h",
-            description = "Forget a token after this long (default: ${DEFAULT-VALUE}).")
+            description = "Expire a token after this long (default: ${DEFAULT-VALUE}).")
     private String ttl = "168h";
 
     @Option(
             names = "--delay",
             paramLabel = "DURATION",
             defaultValue = "0s",
-            description = "Fault: answer so late.")
+            description = "Fault: delay each response by this long.")
     private String delay = "0s";
 
     @Option(
             names = "--fail-every",
             paramLabel = "N",
-            description = "Fault: every so manyth request fails with status 500.")
+            description = "Fault: fail every Nth request with status 500.")
     private int failEvery;
 
     @Option(
             names = "--stale",
             paramLabel = "DURATION",
             defaultValue = "0s",
-            description = "Fault: lists do not show what is younger.")
+            description = "Fault: omit entries newer than this from lists.")
     private String stale = "0s";
 
     @Override

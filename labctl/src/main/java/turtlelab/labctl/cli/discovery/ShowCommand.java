@@ -14,8 +14,8 @@ import turtlelab.labctl.render.Table;
 /** {@code labctl discovery show}. */
 @Command(
         name = "show",
-        header = "Show who has registered at a token, in the order of their coming.",
-        description = "The first members make the cluster; whoever comes later is refused.",
+        header = "Show the members of a token, in order of registration.",
+        description = "The first members form the cluster; later ones are refused.",
         footer = {"%nExample:", "  labctl discovery show http://127.0.0.1:8087/0123..."})
 final class ShowCommand implements Callable<Integer> {
 
@@ -47,7 +47,7 @@ final class ShowCommand implements Callable<Integer> {
         if (size.matches("[0-9]{1,9}")) {
             json.put("size", Integer.parseInt(size));
         } else {
-            json.put("size", size); // whoever made the token wrote nonsense, or nothing
+            json.put("size", size); // the token's size is invalid or missing
         }
         var entries = json.putArray("entries");
         for (var entry : listing.entries()) {

@@ -8,13 +8,17 @@ import turtlelab.join.registry.DiscoveryUrl;
 import turtlelab.join.registry.HttpRegistry;
 import turtlelab.join.registry.RegistryRefused;
 
-/** The token that a verb is about. */
+/**
+ * An argument that names a discovery token.
+ */
 final class TokenUrl {
 
     @Parameters(index = "0", paramLabel = "URL", description = "The token's URL.")
     private String url = "";
 
-    /** Something to ask the service. */
+    /**
+ * A request to the discovery service.
+ */
     interface Call<T> {
         T ask(HttpRegistry registry) throws IOException, RegistryRefused;
     }

@@ -1,4 +1,6 @@
-/** Verbs about discovery services. */
+/**
+ * The subcommands of {@code labctl discovery}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.discovery;
 

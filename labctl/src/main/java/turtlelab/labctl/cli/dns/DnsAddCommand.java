@@ -10,8 +10,8 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl dns add}. */
 @Command(
         name = "add",
-        header = "Publish a node: its address, its peer service, its client service.",
-        description = "Safe to repeat. Start no node of a new cluster before all are published.",
+        header = "Publish a node's address and its peer and client SRV records.",
+        description = "Safe to repeat. Publish all nodes of a new cluster before starting any.",
         footer = {
             "%nExamples:",
             "  labctl dns add turtle1 127.0.0.2 --domain lab.test",

@@ -14,11 +14,9 @@ import turtlelab.labctl.dns.Behind;
 /** {@code labctl dns check}. */
 @Command(
         name = "check",
-        header = "Compare DNS with the nodes behind it.",
+        header = "Compare the DNS records with the nodes they point to.",
         description =
-                "One domain must lead to one cluster and to all of its members. Finds split"
-                        + " bootstraps, stale and missing records, and nodes that do not answer."
-                        + " Exits with 7 when something is wrong.",
+                "A domain must point to one cluster and to all of its members. Finds split bootstraps, stale and missing records, and nodes that do not respond. Exits with 7 when something is wrong.",
         footer = {"%nExample:", "  labctl dns check --domain lab.test"})
 final class DnsCheckCommand implements Callable<Integer> {
 
@@ -45,7 +43,7 @@ final class DnsCheckCommand implements Callable<Integer> {
     private void tell(Behind.Remark remark) {
         run.print((remark.problem() ? "problem  " : "ok       ") + remark.text());
         if (!remark.cure().isEmpty()) {
-            run.print("         cure: " + remark.cure());
+            run.print("         fix: " + remark.cure());
         }
     }
 }

@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 /** {@code labctl dns-cluster}. */
 @Command(
         name = "dns-cluster",
-        header = "Raise a lab whose nodes find each other by DNS.",
-        synopsisSubcommandLabel = "VERB",
+        header = "Create a lab whose nodes find each other by DNS.",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {DnsClusterCreateCommand.class, DnsClusterDestroyCommand.class},
         footer = {
             "%nExamples:",

@@ -21,13 +21,10 @@ import turtlelab.labctl.lab.LiveLab;
 /** {@code labctl dns-cluster create}. */
 @Command(
         name = "create",
-        header = "Make nodes, publish them, wait for every resolver, start them at once.",
+        header = "Create and publish nodes, wait for every resolver, then start them.",
         description = {
-            "Each node gets a name that never was before, and three records. No daemon starts"
-                    + " before every node's own resolver sees all records. When a step fails, all"
-                    + " that was made is removed again, records first.",
-            "%n--one-by-one does it wrong on purpose: each node starts before the next is"
-                    + " published, and `labctl doctor` names the clusters that come of it."
+            "Each node gets a unique name and three records. No daemon starts before every node's own resolver sees all records. When a step fails, everything is rolled back, records first.",
+            "%n--one-by-one does it wrong on purpose: each node starts before the next is published, and `labctl doctor` names the resulting clusters."
         },
         footer = {
             "%nExamples:",
@@ -37,7 +34,7 @@ import turtlelab.labctl.lab.LiveLab;
 final class DnsClusterCreateCommand implements Callable<Integer> {
 
     private static final String BROKEN_OFF =
-            "What was made is recorded: `labctl down` removes it, and its records in DNS.";
+            "`labctl down` removes what was created so far, including its DNS records.";
 
     @Mixin private final ThisRun run = new ThisRun();
     @Mixin private final LabOptions options = new LabOptions();
@@ -55,10 +52,10 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
             names = "--dns-timeout",
             paramLabel = "SECONDS",
             defaultValue = "600",
-            description = "Until DNS must be ready (default: ${DEFAULT-VALUE}).")
+            description = "How long to wait for DNS (default: ${DEFAULT-VALUE}).")
     private long dnsTimeout = 600;
 
-    @Option(names = "--one-by-one", description = "The accident: publish and start one by one.")
+    @Option(names = "--one-by-one", description = "Cause a split bootstrap: publish and start one by one.")
     private boolean oneByOne;
 
     @Option(
@@ -66,7 +63,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Remove what was made when a step fails (default).")
+            description = "Remove what was created when a step fails (default).")
     private boolean rollback = true;
 
     @Override
@@ -77,7 +74,7 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
         if (options.ifRaised().isPresent()) {
             throw new LabFailure(
                     LabFailure.Kind.REFUSED,
-                    "a lab is raised here already: run `labctl down`, which removes its data");
+                    "a lab already exists here: run `labctl down`, which removes its data");
         }
         var lab = named(options.planned(Optional.of(size)));
         var domain = new DnsCluster.Domain(dns.domain(), dns.server(), dns.ttl(), dns::dns);
@@ -91,7 +88,9 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** A rebuilt cluster never meets the names of its forerunner. */
+    /**
+ * Assigns unique names, so that a rebuilt cluster never reuses those of an earlier one.
+ */
     private LiveLab named(LiveLab planned) {
         var nodes = new ArrayList<NodeSpec>();
         for (var node : planned.lab().nodes()) {

@@ -14,14 +14,14 @@ import turtlelab.labctl.dns.Publication;
 /** {@code labctl dns-cluster destroy}. */
 @Command(
         name = "destroy",
-        header = "Take the records out of DNS and the lab down.",
+        header = "Remove the DNS records and the lab.",
         description =
                 "Removes the records first, and then those that earlier clusters have left in the"
                         + " domain. Safe to repeat.",
         footer = {"%nExample:", "  labctl dns-cluster destroy --domain lab.test"})
 final class DnsClusterDestroyCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF = "`labctl dns-cluster destroy` goes on.";
+    private static final String BROKEN_OFF = "`labctl dns-cluster destroy` continues.";
 
     @Mixin private final ThisRun run = new ThisRun();
     @Mixin private final LabOptions options = new LabOptions();
@@ -36,20 +36,22 @@ final class DnsClusterDestroyCommand implements Callable<Integer> {
                 new DnsCluster(lab.get(), dns.provider(run), domain, progress).destroy();
             }
         } else {
-            run.tell("no lab is raised");
+            run.tell("no lab exists");
         }
         clear();
         return ExitCodes.OK;
     }
 
-    /** Whoever has taken the lab down otherwise finds here what it has left in DNS. */
+    /**
+ * Removes stale records of labs that were removed in another way.
+ */
     private void clear() {
         try {
             var publication = new Publication(dns.domain(), dns.server());
             new Forerunners(dns.provider(run), publication)
                     .clear()
-                    .forEach(name -> run.tell(name + ": gone, and now unpublished"));
-        } catch (LabFailure e) { // nothing of a lab that is raised is left by now
+                    .forEach(name -> run.tell(name + ": stale records removed"));
+        } catch (LabFailure e) { // the lab itself is already removed
             run.tell(String.valueOf(e.getMessage()));
         }
     }

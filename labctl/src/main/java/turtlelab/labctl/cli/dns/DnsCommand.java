@@ -6,8 +6,8 @@ import picocli.CommandLine.Command;
 @Command(
         name = "dns",
         header =
-                "Serve the lab's own DNS, publish nodes in it, and see whether it tells the truth.",
-        synopsisSubcommandLabel = "VERB",
+                "Serve the lab's own DNS, publish nodes in it, and check its records.",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             DnsServeCommand.class,
             DnsRecordsCommand.class,

@@ -8,7 +8,9 @@ import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
 
-/** A node to publish, or not to publish any more. */
+/**
+ * The options that describe a node's DNS records.
+ */
 final class DnsNode {
 
     @Parameters(index = "0", paramLabel = "NODE", description = "The node's name.")
@@ -18,14 +20,14 @@ final class DnsNode {
             names = "--client-port",
             paramLabel = "PORT",
             defaultValue = "2379",
-            description = "Where it serves clients (default: ${DEFAULT-VALUE}).")
+            description = "Its client port (default: ${DEFAULT-VALUE}).")
     private int clientPort = 2379;
 
     @Option(
             names = "--peer-port",
             paramLabel = "PORT",
             defaultValue = "2380",
-            description = "Where it serves members (default: ${DEFAULT-VALUE}).")
+            description = "Its peer port (default: ${DEFAULT-VALUE}).")
     private int peerPort = 2380;
 
     @Option(
@@ -37,7 +39,7 @@ final class DnsNode {
             names = "--service-name",
             paramLabel = "NAME",
             defaultValue = "",
-            description = "What the cluster's nodes are given as --discovery-srv-name.")
+            description = "The --discovery-srv-name of the cluster's nodes.")
     private String suffix = "";
 
     String name() {
@@ -46,7 +48,7 @@ final class DnsNode {
 
     List<Record> records(DnsOptions options, String address) {
         if (!name.matches("[A-Za-z0-9][A-Za-z0-9-]{0,62}")) {
-            throw Given.wrong("'%s' is no host name: letters, digits, dashes".formatted(name));
+            throw Given.wrong("'%s' is not a valid host name: use letters, digits, dashes".formatted(name));
         }
         if (!suffix.matches("[A-Za-z0-9-]{0,40}")) {
             throw Given.wrong("--service-name '%s': use letters, digits, dashes".formatted(suffix));

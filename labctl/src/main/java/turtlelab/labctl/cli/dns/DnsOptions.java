@@ -15,14 +15,18 @@ import turtlelab.labctl.dns.provider.Cloud;
 import turtlelab.labctl.dns.provider.Provider;
 import turtlelab.labctl.dns.provider.Updates;
 
-/** Which domain, and who keeps and tells its records. */
+/**
+ * The options that select the domain, the name server and the DNS provider.
+ */
 public final class DnsOptions {
     /** Where {@code labctl dns serve} listens. */
     public static final String DEFAULT_SERVER = Publication.USUAL_SERVER;
 
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
-    /** Who keeps the records. */
+    /**
+ * The kind of provider that hosts the records.
+ */
     enum Keeper {
         server,
         cloudflare
@@ -40,8 +44,7 @@ public final class DnsOptions {
             paramLabel = "HOST:PORT",
             defaultValue = DEFAULT_SERVER,
             description =
-                    "The name server to ask and to update (default: ${DEFAULT-VALUE}); 'system'"
-                            + " asks what this machine is set up to ask.")
+                    "The name server to query and update (default: ${DEFAULT-VALUE}); 'system' uses this machine's resolver.")
     private String server = DEFAULT_SERVER;
 
     @Option(
@@ -52,28 +55,29 @@ public final class DnsOptions {
 
     @Option(
             names = "--provider",
-            paramLabel = "WHO",
+            paramLabel = "NAME",
             defaultValue = "server",
             description =
-                    "Who keeps the records: ${COMPLETION-CANDIDATES}. The cloud's account is read"
-                            + " from LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
+                    "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read from LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
     private Keeper keeper = Keeper.server;
 
     @Option(
             names = "--api",
             paramLabel = "URL",
             defaultValue = "https://api.cloudflare.com/client/v4",
-            description = "The cloud's API (default: ${DEFAULT-VALUE}).")
+            description = "The Cloudflare API (default: ${DEFAULT-VALUE}).")
     private String api = "";
 
     @Option(
             names = "--ttl",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "How long others may remember records (default: ${DEFAULT-VALUE}).")
+            description = "How long resolvers may cache records (default: ${DEFAULT-VALUE}).")
     private long ttl = 5;
 
-    /** The domain, without a dot at its end. */
+    /**
+ * The domain, without a trailing dot.
+ */
     public String domain() {
         var text = domain.replaceAll("\\.$", "");
         NodeRecords.name(text);
@@ -87,19 +91,25 @@ public final class DnsOptions {
         return ttl;
     }
 
-    /** The name server as it was named. */
+    /**
+ * The name server as given.
+ */
     public String server() {
         return server;
     }
 
-    /** How DNS looks from an address of this machine, or from anywhere. */
+    /**
+ * A resolver that queries from the given local address, or from any.
+ */
     public Dns dns(Optional<String> from) {
         return server.equals("system")
                 ? DnsJava.ofThisMachine()
                 : DnsJava.at(Given.address("--server", server), from, ANSWER);
     }
 
-    /** Whoever keeps the records. */
+    /**
+ * The provider that hosts the records.
+ */
     public Provider provider(ThisRun run) {
         return switch (keeper) {
             case server ->
@@ -113,7 +123,7 @@ public final class DnsOptions {
                                 environment.getOrDefault("LABCTL_DNS_EMAIL", ""),
                                 environment.getOrDefault("LABCTL_DNS_KEY", ""));
                 if (account.email().isEmpty() || account.key().isEmpty()) {
-                    throw Given.wrong("set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's");
+                    throw Given.wrong("set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
                 }
                 yield Cloud.open(account, domain(), run.session().surroundings().time());
             }

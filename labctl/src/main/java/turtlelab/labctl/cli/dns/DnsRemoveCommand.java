@@ -14,8 +14,8 @@ import turtlelab.labctl.dns.NodeRecords;
 /** {@code labctl dns rm}. */
 @Command(
         name = "rm",
-        header = "Take every record of these nodes out of DNS, and no other's.",
-        description = "Services go before addresses. Safe to repeat.",
+        header = "Remove all DNS records of these nodes.",
+        description = "SRV records are removed before addresses. Safe to repeat.",
         footer = {"%nExample:", "  labctl dns rm turtle3 --domain lab.test"})
 final class DnsRemoveCommand implements Callable<Integer> {
 

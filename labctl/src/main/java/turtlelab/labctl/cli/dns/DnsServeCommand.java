@@ -25,9 +25,8 @@ import turtlelab.labctl.lab.Lodge;
         name = "serve",
         header = "Run an authoritative name server for one domain until Ctrl-C.",
         description = {
-            "UDP and TCP; takes updates (RFC 2136) and gives its zone away (AXFR) without a key, so"
-                    + " keep it on loopback or in the lab's network.",
-            "%nThe fault flags make it late, stale or deaf; so does `labctl fault` while it runs."
+            "Serves UDP and TCP. It allows updates (RFC 2136) and zone transfers (AXFR) without a key, so keep it on loopback or in the lab's network.",
+            "%nThe fault flags make it slow, stale or lossy; so does `labctl fault` while it runs."
         },
         footer = {
             "%nExamples:",
@@ -56,33 +55,33 @@ final class DnsServeCommand implements Callable<Integer> {
             names = "--negative-ttl",
             paramLabel = "SECONDS",
             defaultValue = "5",
-            description = "How long others may remember what is missing.")
+            description = "How long resolvers may cache negative responses.")
     private long negativeTtl = 5;
 
     @Option(
             names = "--propagation",
             paramLabel = "DURATION",
             defaultValue = "0s",
-            description = "Fault: changes are seen so late.")
+            description = "Fault: changes become visible after this delay.")
     private String propagation = "0s";
 
     @Option(
             names = "--stale-for",
             paramLabel = "ADDRESS=DURATION",
-            description = "Fault: this client sees them so much later.")
+            description = "Fault: extra propagation delay for this client.")
     private Map<String, String> staleFor = Map.of();
 
     @Option(
             names = "--drop-every",
             paramLabel = "N",
-            description = "Fault: every so manyth request gets no answer.")
+            description = "Fault: drop every Nth request.")
     private int dropEvery;
 
     @Option(
             names = "--delay",
             paramLabel = "DURATION",
             defaultValue = "0s",
-            description = "Fault: every answer comes so late.")
+            description = "Fault: delay each response by this long.")
     private String delay = "0s";
 
     @Override

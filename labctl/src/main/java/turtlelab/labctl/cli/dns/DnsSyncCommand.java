@@ -22,13 +22,9 @@ import turtlelab.labctl.dns.Sync;
 /** {@code labctl dns sync}. */
 @Command(
         name = "sync",
-        header = "Make DNS say what the membership is.",
+        header = "Update DNS to match the cluster's membership.",
         description =
-                "DNS is only read when a cluster starts, so nothing else keeps it true afterwards."
-                        + " Adds addresses before services; removes services, waits for their TTL,"
-                        + " then removes addresses. The name server must not keep its records in"
-                        + " the cluster they lead to (CoreDNS's etcd, SkyDNS): after an outage"
-                        + " neither would find the other.",
+                "DNS is only read when a cluster starts, so nothing else keeps it up to date. Adds addresses before SRV records; removes SRV records, waits for their TTL, then removes addresses. The name server must not store its records in the cluster they point to (CoreDNS's etcd, SkyDNS): after an outage neither would find the other.",
         footer = {
             "%nExamples:",
             "  labctl dns sync --domain lab.test",
@@ -45,10 +41,10 @@ final class DnsSyncCommand implements Callable<Integer> {
 
     @Mixin private final Endpoints endpoints = new Endpoints();
 
-    @Option(names = "--watch", description = "Go on until Ctrl-C.")
+    @Option(names = "--watch", description = "Keep syncing until Ctrl-C.")
     private boolean watch;
 
-    @Option(names = "--dry-run", description = "Only tell what would be done.")
+    @Option(names = "--dry-run", description = "Only print what would be done.")
     private boolean dryRun;
 
     @Override
@@ -70,7 +66,9 @@ final class DnsSyncCommand implements Callable<Integer> {
         }
     }
 
-    /** Nodes and name servers come and go, and whoever watches is there when they are back. */
+    /**
+ * Syncs once. An outage is returned, not thrown, so that {@code --watch} survives it.
+ */
     private String attempt(Sync sync) throws InterruptedException {
         try {
             once(sync);
@@ -91,14 +89,14 @@ final class DnsSyncCommand implements Callable<Integer> {
             sync.apply(changes);
         }
         if (!watch && changes.none()) {
-            run.tell("DNS says what the membership is");
+            run.tell("DNS matches the membership");
         }
     }
 
     private List<Member> members() {
         var urls = endpoints.orThoseOf(lab);
         if (urls.isEmpty()) {
-            throw Given.wrong("no lab is raised: name the cluster by --endpoints");
+            throw Given.wrong("no lab exists: specify the cluster with --endpoints");
         }
         try {
             return new Cluster(urls, LIMIT).members();
@@ -111,6 +109,6 @@ final class DnsSyncCommand implements Callable<Integer> {
 
     private static LabFailure failed(String why, Exception cause) {
         return new LabFailure(
-                LabFailure.Kind.UNAVAILABLE, "nobody lists the members: " + why, cause);
+                LabFailure.Kind.UNAVAILABLE, "cannot list the members: " + why, cause);
     }
 }

@@ -21,9 +21,7 @@ import turtlelab.labctl.lab.LiveLab;
         name = "wait",
         header = "Wait until every node's own resolver sees all records.",
         description =
-                "Looks from the address of each node of the raised lab, or from those given: what"
-                    + " the machine in the middle sees proves nothing about the others. Ready when"
-                    + " both services have exactly N targets and each has an address.",
+                "Queries from the address of each node of the lab, or from those given, since resolvers may differ from this machine's view. Ready when both services have exactly N targets and each has an address.",
         footer = {
             "%nExamples:",
             "  labctl dns wait --domain lab.test --expect 3",
@@ -35,27 +33,27 @@ final class DnsWaitCommand implements Callable<Integer> {
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final DnsOptions options = new DnsOptions();
 
-    @Option(names = "--expect", required = true, paramLabel = "N", description = "Targets.")
+    @Option(names = "--expect", required = true, paramLabel = "N", description = "Number of SRV targets.")
     private int expect;
 
     @Option(
             names = "--from",
             split = ",",
             paramLabel = "ADDRESS",
-            description = "Look from these addresses of this machine.")
+            description = "Query from these addresses of this machine.")
     private List<String> from = List.of();
 
     @Option(
             names = "--interval",
             paramLabel = "SECONDS",
-            description = "Pause between looks; else the TTL, 5 at most.")
+            description = "Time between queries (default: the TTL, 5 at most).")
     private Optional<Long> interval = Optional.empty();
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "600",
-            description = "Give up after so many seconds (default: ${DEFAULT-VALUE}).")
+            description = "Give up after this many seconds (default: ${DEFAULT-VALUE}).")
     private long timeout = 600;
 
     @Override

@@ -1,4 +1,6 @@
-/** Verbs about the lab's nodes in DNS. */
+/**
+ * The subcommands of {@code labctl dns} and {@code labctl dns-cluster}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.dns;
 

@@ -32,14 +32,13 @@ import turtlelab.labctl.cli.open.LabOptions;
 /** {@code labctl check}. */
 @Command(
         name = "check",
-        header = "Load the cluster, record its answers, judge whether it kept its word.",
+        header = "Run a workload and check linearizability and other guarantees.",
         description =
-                "Writes the history, and the verdict as a page beside it. Exits with 0 when all"
-                        + " promises were kept, 7 when one was broken, 8 when nothing is proved.",
+                "Writes the history, and an HTML report beside it. Exits with 0 if all guarantees were kept, 7 if one was violated, 8 if the result is inconclusive (nothing proved).",
         footer = {
             "%nExamples:",
             "  labctl check --for 60s --faults random",
-            "  labctl check --for 5s --sin stale-read",
+            "  labctl check --for 5s --inject-anomaly stale-read",
             "  labctl check --endpoints http://127.0.0.1:2379",
             "  labctl check monday.jsonl"
         })
@@ -54,19 +53,19 @@ public final class CheckCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..1",
             paramLabel = "FILE",
-            description = "Judge this history, and record none.")
+            description = "Check this history instead of recording one.")
     private @Nullable Path recorded;
 
     @Option(
             names = "--history",
             paramLabel = "FILE",
-            description = "Where the history goes (default: check-DATE-TIME.jsonl).")
+            description = "The history file to write (default: check-DATE-TIME.jsonl).")
     private @Nullable Path history;
 
     @Option(
             names = "--html",
             paramLabel = "FILE",
-            description = "Where the page goes (default: beside a new history).")
+            description = "The HTML report to write (default: beside a new history).")
     private @Nullable Path html;
 
     @Option(names = "--json", description = "Print JSON.")
@@ -79,7 +78,7 @@ public final class CheckCommand implements Callable<Integer> {
         } catch (HistoryFile.Damaged e) {
             throw Given.wrong(String.valueOf(e.getMessage()));
         } catch (FileAlreadyExistsException e) {
-            throw Given.wrong(e.getFile() + " is there already: name another by --history");
+            throw Given.wrong(e.getFile() + " already exists: name another file with --history");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -97,8 +96,7 @@ public final class CheckCommand implements Callable<Integer> {
                 CtrlC.interruptsThisThread(
                         () ->
                                 err.println(
-                                        "labctl: broken off; healing, then checking the"
-                                                + " history"))) {
+                                        "labctl: interrupted; healing, then checking the history"))) {
             recording.record(options, here(file));
             return judge(
                     file,
@@ -116,7 +114,7 @@ public final class CheckCommand implements Callable<Integer> {
                 Objects.requireNonNull(verb).commandLine().getParseResult().matchedOptions()) {
             if (!FOR_FILES.contains(option.longestName())) {
                 throw Given.wrong(
-                        "%s is for a new recording: to write one into %s, say --history"
+                        "%s is for a new recording: to write one into %s, use --history"
                                 .formatted(option.longestName(), file));
             }
         }
@@ -127,9 +125,9 @@ public final class CheckCommand implements Callable<Integer> {
         var streams = options.session().streams();
         if (page.map(this::here).equals(Optional.of(here(file)))) {
             throw Given.wrong(
-                    "--html %s would write over the history: name another file".formatted(file));
+                    "--html %s would overwrite the history: name another file".formatted(file));
         }
-        streams.err().println("Judging " + file + page.map(it -> "; the page is " + it).orElse(""));
+        streams.err().println("Checking " + file + page.map(it -> "; the HTML report is " + it).orElse(""));
         var verdict = Judge.verdictOn(new HistoryFile(here(file)));
         if (json) {
             streams.out()

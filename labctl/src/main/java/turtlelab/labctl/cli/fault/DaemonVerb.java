@@ -10,7 +10,9 @@ import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.cli.open.Nodes;
 import turtlelab.labctl.lab.LiveLab;
 
-/** A verb that does one thing to the daemon of each node it names, and says what became of it. */
+/**
+ * A base for commands that act on the daemon of each named node, and print the result.
+ */
 abstract class DaemonVerb implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
@@ -27,6 +29,8 @@ abstract class DaemonVerb implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** Returns what the user is told: a word or two. */
+    /**
+ * Acts on one node, and returns a word or two for the user.
+ */
     abstract String act(LiveLab lab, NodeSpec node) throws InterruptedException;
 }

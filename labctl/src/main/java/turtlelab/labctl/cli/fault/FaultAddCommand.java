@@ -27,10 +27,9 @@ import turtlelab.labctl.render.Progress;
 /** {@code labctl fault add}. */
 @Command(
         name = "add",
-        header = "Strike with a fault, on top of those in force.",
+        header = "Inject a fault, in addition to the active ones.",
         description =
-                "`labctl fault list --kinds` shows all kinds. WHO is names of nodes, or leader,"
-                    + " follower, followers, all, rest. Groups are parted by / or by a quoted |.",
+                "`labctl fault list --kinds` shows all kinds. NODES is node names, or leader, follower, followers, all, rest. Groups are separated by / or by a quoted |.",
         modelTransformer = FaultAddCommand.NegativeAmounts.class,
         footer = {
             "%nExamples:",
@@ -43,43 +42,45 @@ final class FaultAddCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Parameters(arity = "1..*", paramLabel = "WORD", description = "KIND [WHO] [AMOUNT]")
+    @Parameters(arity = "1..*", paramLabel = "ARG", description = "KIND [NODES] [AMOUNT]")
     private List<String> words = List.of();
 
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            description = "It ends by itself after so long.")
+            description = "Heal the fault automatically after this long.")
     private @Nullable String length;
 
     @Option(
             names = "--one-way",
             paramLabel = "in|out",
-            description = "Only what comes to the first group, or leaves it.")
+            description = "Affect only traffic into, or out of, the first group.")
     private @Nullable String way;
 
     @Option(
             names = "--jitter",
             paramLabel = "DURATION",
-            description = "A delay is up to so much longer or shorter.")
+            description = "Vary a delay by up to this much in either direction.")
     private @Nullable String jitter;
 
     @Option(
             names = "--every",
             paramLabel = "DURATION",
-            description = "The beat of flap, reset and clock-jump (default: 2s).")
+            description = "The interval of flap, reset and clock-jump (default: 2s).")
     private @Nullable String every;
 
-    @Option(names = "--clients", description = "Hit the clients of the first group, too.")
+    @Option(names = "--clients", description = "Also affect the clients of the first group.")
     private boolean clients;
 
-    @Option(names = "--force", description = "Do not ask before the quorum is taken.")
+    @Option(names = "--force", description = "Do not ask before causing quorum loss.")
     private boolean force;
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** Lets {@code -10m} be a word; {@link Wish} refuses options that nobody knows. */
+    /**
+ * Makes {@code -10m} a positional argument; {@link Wish} rejects unknown options.
+ */
     static final class NegativeAmounts implements IModelTransformer {
         @Override
         public CommandSpec transform(CommandSpec verb) {
@@ -130,7 +131,7 @@ final class FaultAddCommand implements Callable<Integer> {
         if (!options.session().terminal().live()) {
             return false;
         }
-        streams.err().print(warning + " Go on? [y/N] ");
+        streams.err().print(warning + " Continue? [y/N] ");
         streams.err().flush();
         return new BufferedReader(new InputStreamReader(streams.in(), UTF_8))
                 .lines()

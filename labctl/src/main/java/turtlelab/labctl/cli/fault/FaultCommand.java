@@ -5,11 +5,10 @@ import picocli.CommandLine.Command;
 /** {@code labctl fault}. */
 @Command(
         name = "fault",
-        header = "Break links, processes, disks, clocks and names; heal them.",
+        header = "Inject and heal network, process, disk, clock and DNS faults.",
         description =
-                "Faults add up, end by themselves when their time is over, and go with `labctl"
-                        + " down`.",
-        synopsisSubcommandLabel = "VERB",
+                "Faults accumulate, expire when their duration is over, and are removed by `labctl down`.",
+        synopsisSubcommandLabel = "COMMAND",
         subcommands = {
             FaultAddCommand.class,
             FaultListCommand.class,

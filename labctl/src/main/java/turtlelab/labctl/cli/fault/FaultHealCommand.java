@@ -19,11 +19,9 @@ import turtlelab.labctl.lab.LiveLab;
 /** {@code labctl fault heal}. */
 @Command(
         name = "heal",
-        header = "End faults, and bring their nodes back.",
+        header = "Heal faults, and bring their nodes back.",
         description =
-                "Killed nodes start, paused ones go on; one whose files were damaged is replaced by"
-                        + " a new member. The only fault in force needs no number. What an incident"
-                        + " has broken is healed only by its kind and its node.",
+                "Killed nodes start and paused ones resume; a node whose files were damaged is replaced by a new member. A single active fault needs no number. A fault of an incident is healed only by its kind and node.",
         footer = {
             "%nExamples:",
             "  labctl fault heal 2",
@@ -36,11 +34,11 @@ final class FaultHealCommand implements Callable<Integer> {
 
     @Parameters(
             arity = "0..*",
-            paramLabel = "WHICH",
+            paramLabel = "FAULT",
             description = "Numbers, as `labctl fault list` shows them; or a kind and a node.")
     private List<String> words = List.of();
 
-    @Option(names = "--all", description = "All of them.")
+    @Option(names = "--all", description = "Heal all faults.")
     private boolean all;
 
     @Override
@@ -51,13 +49,13 @@ final class FaultHealCommand implements Callable<Integer> {
             lab.lodge().summon();
         }
         List<Fault> healed;
-        try (var progress = options.session().progress("`labctl fault heal --all` goes on.")) {
+        try (var progress = options.session().progress("`labctl fault heal --all` continues.")) {
             healed = new Faults(lab, progress).heal(which);
         }
         var out = options.session().streams().out();
         healed.forEach(it -> out.printf("fault %d is healed: %s%n", it.id(), it.words()));
         if (healed.isEmpty()) {
-            out.println(isByName() ? "No such fault is in force." : "Nothing was left to heal.");
+            out.println(isByName() ? "No such fault is active." : "Nothing was left to heal.");
         }
         return ExitCodes.OK;
     }
@@ -82,7 +80,7 @@ final class FaultHealCommand implements Callable<Integer> {
         long listed = page.faults().stream().filter(it -> !it.hidden()).count();
         if (!all && ids.isEmpty() && listed > 1) {
             throw Given.wrong(
-                    "several faults are in force: name one of `labctl fault list`, or say --all");
+                    "several faults are active: name one of `labctl fault list`, or pass --all");
         }
         for (int id : ids) {
             if (id < 1 || id > page.lastId()) {

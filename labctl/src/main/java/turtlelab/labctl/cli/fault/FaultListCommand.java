@@ -28,7 +28,7 @@ import turtlelab.labctl.script.Shelf;
 /** {@code labctl fault list}. */
 @Command(
         name = "list",
-        header = "Show the faults in force, or all kinds, or the scripts.",
+        header = "List the active faults, all fault kinds, or the scripts.",
         footer = {
             "%nExamples:",
             "  labctl fault list",
@@ -41,7 +41,7 @@ final class FaultListCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Option(names = "--kinds", description = "All kinds, and whether this lab can have them.")
+    @Option(names = "--kinds", description = "All kinds, and whether this lab supports them.")
     private boolean kinds;
 
     @Option(names = "--scripts", description = "The scripts that come with labctl.")
@@ -67,7 +67,7 @@ final class FaultListCommand implements Callable<Integer> {
         if (new Dossier(lab.folder()).isAtHome()) {
             return Stream.concat(lines.stream(), Stream.of(SECRET)).toList();
         }
-        return lines.isEmpty() ? List.of("No fault is in force.") : lines;
+        return lines.isEmpty() ? List.of("No fault is active.") : lines;
     }
 
     private List<String> kinds() {
@@ -100,7 +100,7 @@ final class FaultListCommand implements Callable<Integer> {
                 new LinkedHashMap<>(
                         Map.of(
                                 RandomScript.NAME,
-                                "Faults by chance; the same for the same --seed."));
+                                "Random faults; the same for the same --seed."));
         new Shelf(options.session().folder())
                 .shipped()
                 .forEach(it -> about.put(it.name(), it.about()));

@@ -15,7 +15,7 @@ import turtlelab.labctl.script.Player;
 /** {@code labctl fault script}. */
 @Command(
         name = "script",
-        header = "Play a script of faults; at its end, or at Ctrl-C, they are healed.",
+        header = "Run a fault script; its faults are healed at the end or on Ctrl-C.",
         description =
                 "A script has lines such as `at 10s: partition leader | rest, for 15s` and `at 30s:"
                     + " heal`. `labctl fault list --scripts` shows those that come with labctl.",
@@ -32,10 +32,10 @@ final class FaultScriptCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "SCRIPT",
-            description = "A file, or the name of one that comes with labctl.")
+            description = "A file, or the name of a built-in script.")
     private String name = "";
 
-    @Option(names = "--show", description = "Print it, and do nothing.")
+    @Option(names = "--show", description = "Print the script without running it.")
     private boolean show;
 
     @Override
@@ -50,7 +50,7 @@ final class FaultScriptCommand implements Callable<Integer> {
         streams.out().println(script.about().isEmpty() ? script.name() : script.about());
         try (var _ =
                         CtrlC.interruptsThisThread(
-                                () -> streams.err().println("labctl: broken off; healing"));
+                                () -> streams.err().println("labctl: interrupted; healing"));
                 var _ = new Crier(lab, streams.out()::println)) {
             new Player(lab, () -> {})
                     .play(

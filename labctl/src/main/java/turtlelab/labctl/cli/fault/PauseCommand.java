@@ -8,8 +8,8 @@ import turtlelab.labctl.lab.LiveLab;
 /** {@code labctl pause}. */
 @Command(
         name = "pause",
-        header = "Let daemons stand still with SIGSTOP, sockets open.",
-        description = "`labctl resume NODE` lets them go on, not knowing that time has passed.",
+        header = "Pause daemons with SIGSTOP; their sockets stay open.",
+        description = "`labctl resume NODE` resumes them, unaware that time has passed.",
         footer = {"%nExamples:", "  labctl pause turtle2", "  labctl pause leader"})
 public final class PauseCommand extends DaemonVerb {
 

@@ -23,10 +23,14 @@ import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.script.Script;
 
-/** What {@code labctl check} records, and the recording of it. */
+/**
+ * The recording options of {@code labctl check}, and the code that runs the recording.
+ */
 final class RecordOptions {
 
-    /** A long run is paced to so many, which can be judged in labctl's heap. */
+    /**
+ * A long run is rate-limited to this many operations, which can be checked in labctl's heap.
+ */
     private static final double MOST_OPERATIONS = 1e6;
 
     private static final int MOST_CLIENTS = 64;
@@ -51,37 +55,35 @@ final class RecordOptions {
     @Option(
             names = "--clients",
             paramLabel = "N",
-            description = "Busy clients at each member (default: 2).")
+            description = "Concurrent clients per member (default: 2).")
     private int clients = 2;
 
     @Option(
             names = "--inject-anomaly",
             paramLabel = "NAME",
             description =
-                    "Break a promise on purpose, in the recorder's own proxy:"
-                            + " ${COMPLETION-CANDIDATES}.")
+                    "Inject an anomaly on the client side, to see how a violation is reported: ${COMPLETION-CANDIDATES}.")
     private @Nullable Sin sin;
 
     @Option(
             names = "--endpoints",
             split = ",",
             paramLabel = "URL",
-            description = "The members of a cluster of your own, in the place of the lab.")
+            description = "Check the cluster with these members instead of the lab.")
     private List<String> endpoints = List.of();
 
     @Option(
             names = "--prefix",
             paramLabel = "KEY",
             description =
-                    "Of all keys; none may have it yet (default: a new one under turtle-check/).")
+                    "Key prefix, which must be unused (default: a new one under turtle-check/).")
     private String prefix = "turtle-check/" + Long.toHexString(new SplittableRandom().nextLong());
 
     @Option(
             names = "--recovery",
             paramLabel = "DURATION",
             description =
-                    "How soon after healing writes must go on (default: two election timeouts;"
-                            + " eight without pre-vote).")
+                    "How soon after healing writes must resume (default: two election timeouts; eight without pre-vote).")
     private @Nullable String recovery;
 
     /** Writes a complete history to a new file. An interrupt ends the load early. */
@@ -117,7 +119,7 @@ final class RecordOptions {
                 recording.brokenOff("interrupted by the user");
             }
             var _ = Thread.interrupted(); // healing may have left it set
-            err.println("Waiting until every member has everything.");
+            err.println("Waiting for all members to catch up.");
             recording.end();
         } catch (Recording.CannotBegin e) {
             Files.delete(file);
@@ -152,7 +154,7 @@ final class RecordOptions {
                                 script.name(),
                                 sin == null
                                         ? ""
-                                        : "; the recorder's own proxy sins on purpose: " + sin);
+                                        : "; anomaly injected on the client side: " + sin);
         var wanted = workloads.isEmpty() ? script.workloads() : Set.copyOf(workloads);
         return new Plan(
                 title,

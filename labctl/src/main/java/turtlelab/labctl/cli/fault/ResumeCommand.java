@@ -8,7 +8,7 @@ import turtlelab.labctl.lab.LiveLab;
 /** {@code labctl resume}. */
 @Command(
         name = "resume",
-        header = "Let paused daemons go on (SIGCONT).",
+        header = "Resume paused daemons with SIGCONT.",
         description = "Daemons that are not paused are left alone.",
         footer = {"%nExamples:", "  labctl resume turtle2"})
 public final class ResumeCommand extends DaemonVerb {

@@ -13,7 +13,9 @@ import turtlelab.labctl.script.RandomScript;
 import turtlelab.labctl.script.Script;
 import turtlelab.labctl.script.Shelf;
 
-/** How a script is found and played. */
+/**
+ * The options for loading and running a fault script.
+ */
 final class ScriptOptions {
 
     static final Duration USUAL_LENGTH = Duration.ofSeconds(60);
@@ -21,23 +23,25 @@ final class ScriptOptions {
     @Option(
             names = "--for",
             paramLabel = "DURATION",
-            description = "End after so long (default: with the script, else 60s).")
+            description = "Stop after this long (default: when the script ends, else 60s).")
     private @Nullable String length;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Of the script `random`; else a new one.")
+            description = "Seed of the script `random` (default: a new one).")
     private long seed = new SplittableRandom().nextInt(1_000_000);
 
-    @Option(names = "--force", description = "Let faults take the quorum.")
+    @Option(names = "--force", description = "Allow faults that cause quorum loss.")
     private boolean force;
 
     boolean force() {
         return force;
     }
 
-    /** Empty for as long as the script of this name takes. */
+    /**
+ * The time limit; empty to run the named script to its end.
+ */
     Optional<Duration> length(String name) {
         if (length == null) {
             return Optional.of(USUAL_LENGTH)
@@ -50,7 +54,9 @@ final class ScriptOptions {
         return Optional.of(given);
     }
 
-    /** One that the raised lab can play. */
+    /**
+ * Loads a script, and checks that the current lab supports it.
+ */
     Script script(String name, LabOptions lab) {
         var means = new Means(lab.raised());
         if (name.equals("power-cut") && !means.allow(Kind.POWER_LOSS)) {

@@ -1,4 +1,6 @@
-/** The verbs that let daemons fail and go on. */
+/**
+ * The commands that inject and heal faults, and check consistency.
+ */
 @NullMarked
 package turtlelab.labctl.cli.fault;
 

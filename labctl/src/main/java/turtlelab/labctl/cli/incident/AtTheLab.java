@@ -17,13 +17,19 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
 import turtlelab.labctl.render.Terminal;
 
-/** Runs labctl's verbs at one lab, whatever the user's variables say of other clusters. */
+/**
+ * A runner of labctl commands on one lab, which ignores variables that point to other clusters.
+ */
 record AtTheLab(Caller caller, Session session) implements Verbs {
-    /** On a busy machine the first call of a new Java takes longer than etcdctl waits. */
+    /**
+ * On a busy machine the first call of a new JVM exceeds etcdctl's default timeouts.
+ */
     private static final Map<String, String> PATIENCE =
             Map.of("ETCDCTL_DIAL_TIMEOUT", "30s", "ETCDCTL_COMMAND_TIMEOUT", "30s");
 
-    /** At this lab, speaking through these streams. */
+    /**
+ * A runner for this lab that uses these streams.
+ */
     static AtTheLab of(LabOptions options, LabFolder folder, Streams streams) {
         var own = options.session();
         var environment = new HashMap<>(own.environment());
@@ -37,7 +43,9 @@ record AtTheLab(Caller caller, Session session) implements Verbs {
         return new AtTheLab(options.caller(), session);
     }
 
-    /** Streams that write into this, and have nothing to read. */
+    /**
+ * Streams that write to the transcript, and have empty input.
+ */
     static Streams into(ByteArrayOutputStream transcript) {
         var out = new PrintStream(transcript, true, UTF_8);
         return new Streams(InputStream.nullInputStream(), out, out);
@@ -48,7 +56,9 @@ record AtTheLab(Caller caller, Session session) implements Verbs {
         return caller.call(session, words);
     }
 
-    /** The same, after printing the command. */
+    /**
+ * Prints the command, then runs it.
+ */
     int type(List<String> words) {
         session.streams().out().println("$ labctl " + String.join(" ", words));
         return run(words);

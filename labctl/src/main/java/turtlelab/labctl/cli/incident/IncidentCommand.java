@@ -12,9 +12,8 @@ import turtlelab.labctl.cli.open.LabOptions;
         name = "incident",
         header = "Be on call: find and repair the hidden cause of a cluster's trouble.",
         description =
-                "Without a verb it shows the pager's message, the clock and the points so far. You"
-                        + " work with the ordinary verbs of labctl; looking costs no points.",
-        synopsisSubcommandLabel = "[VERB]",
+                "Without a subcommand it shows the pager's message, the clock and the points so far. Use the ordinary labctl commands; read-only ones cost no points.",
+        synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             IncidentListCommand.class,
             IncidentStartCommand.class,

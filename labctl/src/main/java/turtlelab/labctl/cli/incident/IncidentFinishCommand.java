@@ -15,14 +15,12 @@ import turtlelab.labctl.cli.open.LabOptions;
         name = "finish",
         header = "End the incident if it is repaired, and get the report.",
         description =
-                "It is repaired when all members serve, the cause is gone and no acknowledged write"
-                    + " is missing. Else this exits with 7, and the clock runs on. Asking costs no"
-                    + " points.",
+                "It is repaired when all members serve, the cause is gone and no acknowledged write is missing. Otherwise this exits with 7, and the clock keeps running. Trying costs no points.",
         footer = {"%nExamples:", "  labctl incident finish", "  labctl incident finish --give-up"})
 final class IncidentFinishCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Option(names = "--give-up", description = "End it as it is, and tell what it was.")
+    @Option(names = "--give-up", description = "End it as it is, and reveal the cause.")
     private boolean giveUp;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -12,7 +12,7 @@ import turtlelab.labctl.cli.open.LabOptions;
 @Command(
         name = "hint",
         header = "Take the next hint, for " + Score.OF_A_HINT + " points.",
-        description = "There are three; the last tells the repair. Reading them again is free.",
+        description = "There are three; the last gives the fix. Reading them again is free.",
         footer = {"%nExample:", "  labctl incident hint"})
 final class IncidentHintCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();

@@ -15,7 +15,7 @@ import turtlelab.labctl.render.Table;
 /** {@code labctl incident list}. */
 @Command(
         name = "list",
-        header = "Show the incidents, as the pager tells them.",
+        header = "List the incidents and their pager messages.",
         footer = {"%nExample:", "  labctl incident list"})
 final class IncidentListCommand implements Callable<Integer> {
     @Mixin private final ThisRun run = new ThisRun();
@@ -25,7 +25,7 @@ final class IncidentListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var table = new Table("NAME", "PAR", "THE PAGER SAYS");
+        var table = new Table("NAME", "PAR", "PAGER MESSAGE");
         var all = JsonNodeFactory.instance.arrayNode();
         for (var incident : Catalogue.all()) {
             table.row(incident.name(), incident.par().toString(), incident.headline());

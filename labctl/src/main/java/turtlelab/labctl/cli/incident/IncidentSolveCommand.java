@@ -12,8 +12,7 @@ import turtlelab.labctl.cli.open.LabOptions;
         name = "solve",
         header = "Watch labctl repair the incident; that costs all points.",
         description =
-                "It types the commands that repair the incident's own cause. What you have broken"
-                        + " besides is yours to mend first.",
+                "It runs the commands that repair the incident's own cause. First fix anything else that you have broken.",
         footer = {"%nExample:", "  labctl incident solve && labctl incident finish"})
 final class IncidentSolveCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
@@ -29,7 +28,7 @@ final class IncidentSolveCommand implements Callable<Integer> {
                     left.get()
                             + " See `labctl status`, or run `labctl incident finish --give-up`.");
         }
-        pager.print("Repaired. `labctl incident finish` tells what it was.");
+        pager.print("Repaired. `labctl incident finish` explains the cause.");
         return ExitCodes.OK;
     }
 }

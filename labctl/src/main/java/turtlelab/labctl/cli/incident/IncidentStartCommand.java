@@ -22,17 +22,16 @@ import turtlelab.labctl.incident.Staging;
 /** {@code labctl incident start}. */
 @Command(
         name = "start",
-        header = "Raise a cluster in trouble, and start the clock.",
+        header = "Create a cluster with a hidden fault, and start the clock.",
         description =
-                "The incident gets a new lab: three turtled, as processes of this machine. A lab"
-                        + " that stands is taken down, unless it holds keys of yours.",
+                "The incident gets a new lab of three local turtled processes. An existing lab is removed, unless it holds keys of yours.",
         footer = {
             "%nExamples:",
             "  labctl incident start molasses",
             "  labctl incident start --random --replace"
         })
 final class IncidentStartCommand implements Callable<Integer> {
-    private static final String BROKEN_OFF = "`labctl down` removes what was made.";
+    private static final String BROKEN_OFF = "`labctl down` removes what was created.";
 
     @Mixin private final LabOptions options = new LabOptions();
 
@@ -41,7 +40,7 @@ final class IncidentStartCommand implements Callable<Integer> {
 
     @Option(
             names = "--random",
-            description = "One by chance, whose name stays a secret; also when none is named.")
+            description = "Pick one at random and hide its name (the default without NAME).")
     private boolean random;
 
     @Option(
@@ -55,7 +54,7 @@ final class IncidentStartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (random && !name.isEmpty()) {
-            throw Given.wrong("name an incident or say --random, not both");
+            throw Given.wrong("name an incident or pass --random, not both");
         }
         var chance = new SecureRandom();
         var all = Catalogue.all();
@@ -64,7 +63,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         var verbs = AtTheLab.of(options, options.folder(), AtTheLab.into(transcript));
         try (var progress = options.session().progress(BROKEN_OFF)) {
             if (isToBeCleared()) {
-                progress.note("Taking down the lab that stands.");
+                progress.note("Removing the existing lab.");
                 if (verbs.run(List.of("down")) != ExitCodes.OK) {
                     throw new LabFailure(
                             LabFailure.Kind.UNAVAILABLE, transcript.toString(UTF_8).strip());
@@ -86,7 +85,7 @@ final class IncidentStartCommand implements Callable<Integer> {
         if (worth.isPresent()) {
             throw new LabFailure(
                     LabFailure.Kind.REFUSED,
-                    worth.get() + ": say --replace to take the lab down, with all its data");
+                    worth.get() + ": pass --replace to take the lab down, with all its data");
         }
         return lab.isPresent();
     }

@@ -20,10 +20,9 @@ import turtlelab.labctl.lab.action.SpareLab;
 /** {@code labctl incident test}. */
 @Command(
         name = "test",
-        header = "Prove that incidents can be staged and solved.",
+        header = "Test that incidents can be set up and solved.",
         description =
-                "Each is played in a spare lab, beside yours: its trouble shows, `finish` refuses,"
-                        + " the solution keeps par, `finish` accepts. Exits with 7 when one fails.",
+                "Each runs in a temporary lab beside yours: its symptom must appear, `finish` must refuse, the solution must stay within par, and `finish` must accept. Exits with 7 when one fails.",
         footer = {"%nExamples:", "  labctl incident test", "  labctl incident test amnesia"})
 final class IncidentTestCommand implements Callable<Integer> {
     private static final String HEAP = "256m";
@@ -44,7 +43,7 @@ final class IncidentTestCommand implements Callable<Integer> {
         try (var progress = options.session().terminal().progress(options.session().streams());
                 var _ = SpareLab.closedAtCtrlC(progress)) {
             for (var incident : incidents) {
-                progress.note("Playing " + incident.name());
+                progress.note("Testing " + incident.name());
                 failed += passes(incident) ? 0 : 1;
             }
         }

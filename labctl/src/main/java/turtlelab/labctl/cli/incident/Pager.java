@@ -12,7 +12,9 @@ import turtlelab.labctl.fault.kind.Misspoken;
 import turtlelab.labctl.incident.Dossier;
 import turtlelab.labctl.incident.Duty;
 
-/** What the verbs of incidents share: the open incident, and how it is printed. */
+/**
+ * A helper of the incident commands that finds the open incident and prints it.
+ */
 record Pager(LabOptions options, boolean json) {
     static Incident named(String name) {
         var names = Catalogue.all().stream().map(Incident::name).toList();
@@ -30,7 +32,7 @@ record Pager(LabOptions options, boolean json) {
 
     private String whatNext() {
         return "`labctl incident start --random` begins one"
-                + (dossier().last().isPresent() ? ", `labctl incident report` tells the last" : "");
+                + (dossier().last().isPresent() ? ", `labctl incident report` shows the last" : "");
     }
 
     void status() throws InterruptedException {

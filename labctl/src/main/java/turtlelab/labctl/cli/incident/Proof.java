@@ -13,11 +13,15 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.Progress;
 
-/** Plays one incident in a lab that is not raised yet, and leaves nothing of it. */
+/**
+ * A test run of one incident in a lab that does not exist yet; it cleans up afterwards.
+ */
 record Proof(LiveLab lab, AtTheLab verbs) {
     private static final List<String> FINISH = List.of("incident", "finish");
 
-    /** The first thing that is not as it should be. */
+    /**
+ * The first failed expectation, if any.
+ */
     Optional<String> flawOf(Incident incident) throws InterruptedException {
         try {
             new Staging(lab, verbs::type, new SecureRandom())
@@ -47,13 +51,15 @@ record Proof(LiveLab lab, AtTheLab verbs) {
                 : Optional.empty();
     }
 
-    /** The lab may have grown, and nobody needs its data. */
+    /**
+ * Kills all nodes, including added ones, and removes the lab.
+ */
     private void clear() throws InterruptedException {
         boolean interrupted = Thread.interrupted();
         new Dossier(lab.folder()).discard();
         var raised = lab.folder().raised().map(lab::meant);
         raised.ifPresent(it -> it.lab().nodes().forEach(node -> it.signal(node, Signal.KILL)));
-        var _ = verbs.run(List.of("down")); // the spare lab goes on where this fails
+        var _ = verbs.run(List.of("down")); // on failure the temporary lab cleans up
         if (interrupted) {
             Thread.currentThread().interrupt();
         }

@@ -1,4 +1,6 @@
-/** The verb {@code incident}. */
+/**
+ * The subcommands of {@code labctl incident}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.incident;
 

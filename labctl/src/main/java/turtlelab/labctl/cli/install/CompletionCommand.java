@@ -14,7 +14,7 @@ import turtlelab.labctl.install.Shell;
 /** {@code labctl completion}. */
 @Command(
         name = "completion",
-        header = "Print the completion for a shell; `labctl install` puts it in its place.",
+        header = "Print a shell completion script; `labctl install` installs it.",
         footer = {"%nExample:", "  labctl completion bash"})
 public final class CompletionCommand implements Runnable {
 

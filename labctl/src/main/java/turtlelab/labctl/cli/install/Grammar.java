@@ -8,7 +8,9 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import turtlelab.labctl.install.Verb;
 
-/** All that can be typed behind labctl, as its own commands say it. */
+/**
+ * A builder of the tree of commands and options for shell completion, from picocli's model.
+ */
 final class Grammar {
 
     private static final String NODE = "NODE";
@@ -36,7 +38,9 @@ final class Grammar {
                 .toList();
     }
 
-    /** Behind {@code help} comes a verb, and nothing more. */
+    /**
+ * {@code help} takes one command name and nothing else.
+ */
     private static List<Verb> explained(CommandSpec help, List<String> words) {
         return help.parent().subcommands().keySet().stream()
                 .map(it -> new Verb(with(words, it), "", List.of(), List.of(), false))

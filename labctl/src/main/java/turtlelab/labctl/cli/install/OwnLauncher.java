@@ -6,10 +6,14 @@ import java.util.Optional;
 import turtlelab.labctl.install.Installation;
 import turtlelab.labctl.install.Places;
 
-/** The program in a checkout that starts labctl and tells it its own path. */
+/**
+ * The launcher script of a checkout, which passes its own path to labctl.
+ */
 final class OwnLauncher {
 
-    /** What there is to say where no launcher tells its path. */
+    /**
+ * The message for when no launcher has passed its path.
+ */
     static final String PACKAGED =
             "This labctl came with a package: its package manager installs and removes it.";
 

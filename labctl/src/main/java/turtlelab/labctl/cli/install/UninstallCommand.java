@@ -9,8 +9,8 @@ import turtlelab.labctl.cli.open.ThisRun;
 /** {@code labctl uninstall}. */
 @Command(
         name = "uninstall",
-        header = "Take back what `labctl install` has put on the path.",
-        description = "And nothing else: labs, this program and its folder stay. Safe to repeat.",
+        header = "Remove what `labctl install` installed.",
+        description = "Labs, this program and its folder are kept. Safe to repeat.",
         footer = {"%nExample:", "  labctl uninstall"})
 public final class UninstallCommand implements Callable<Integer> {
 

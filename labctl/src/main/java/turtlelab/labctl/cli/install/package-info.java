@@ -1,4 +1,6 @@
-/** Verbs that make labctl a command like any other. */
+/**
+ * The commands that install labctl on the PATH, with shell completion.
+ */
 @NullMarked
 package turtlelab.labctl.cli.install;
 

@@ -37,14 +37,10 @@ import turtlelab.labctl.join.OutputForm;
 /** {@code labctl join}. */
 @Command(
         name = "join",
-        header = "Make a place for a node in a cluster and print how it must be started.",
+        header = "Prepare a cluster for a node, and print the node's start settings.",
         description = {
-            "Finds out whether the cluster is to be founded, joined or gone back to; for a newcomer"
-                + " makes a member entry, by the strategy and never at the risk of the quorum; and"
-                + " prints settings for turtled or etcd. Starts nothing. On failure nothing is"
-                + " printed to stdout.",
-            "%nExit codes: 0 ok, 1 usage, 2 the guard refused, 3 the cluster is full, 4 cluster or"
-                    + " service down, 6 somebody else joins: try again."
+            "Decides whether to bootstrap, join or rejoin the cluster; adds a new node as a member according to the strategy, without risking the quorum; and prints settings for turtled or etcd. Starts nothing. On failure nothing is printed to stdout.",
+            "%nExit codes: 0 ok, 1 usage, 2 the guard refused, 3 the cluster is full, 4 cluster or service down, 6 another node is joining: try again."
         },
         footer = {
             "%nExamples:",
@@ -75,7 +71,7 @@ public final class JoinCommand implements Callable<Integer> {
             names = "--dead-after",
             paramLabel = "DURATION",
             defaultValue = "30s",
-            description = "A member is dead when silent for so long (default: ${DEFAULT-VALUE}).")
+            description = "Treat a member as dead when unreachable for this long (default: ${DEFAULT-VALUE}).")
     private String deadAfter = "30s";
 
     @Option(
@@ -83,21 +79,20 @@ public final class JoinCommand implements Callable<Integer> {
             negatable = true,
             defaultValue = "true",
             fallbackValue = "true",
-            description = "Join without a vote first (default); --no-learner: at once as a voter.")
+            description = "Join as a learner first (default); --no-learner: directly as a voter.")
     private boolean learner = true;
 
-    @Option(names = "--dry-run", description = "Change nothing; tell what would be done.")
+    @Option(names = "--dry-run", description = "Change nothing; print what would be done.")
     private boolean dryRun;
 
-    @Option(names = "--explain", description = "Tell every probe, decision and sum on stderr.")
+    @Option(names = "--explain", description = "Print every probe, decision and quorum calculation to stderr.")
     private boolean explain;
 
     @Option(
             names = "--wait",
             paramLabel = "DURATION",
             description =
-                    "After printing, wait until the node has started and caught up, and give it its"
-                            + " vote.")
+                    "After printing, wait until the node has started and caught up, and promote it to voting member.")
     private Optional<String> wait = Optional.empty();
 
     @Override
@@ -127,7 +122,9 @@ public final class JoinCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** In elastic-etcd's order. */
+    /**
+ * Validates the options in the same order as elastic-etcd.
+ */
     private OutputForm check(String name, Map<String, String> environment) {
         require(!name.isEmpty(), "name must be set: give --name");
         require(
@@ -196,7 +193,7 @@ public final class JoinCommand implements Callable<Integer> {
         var text = JoinOptions.value(flag, variable, other, environment);
         require(
                 text.matches("-?\\d{1,5}"),
-                "--%s: \"%s\" is no number"
+                "--%s: \"%s\" is not a number"
                         .formatted(variable.toLowerCase(Locale.ROOT).replace('_', '-'), text));
         return Integer.parseInt(text);
     }
@@ -212,7 +209,9 @@ public final class JoinCommand implements Callable<Integer> {
         return Sources.service(new HttpRegistry(url), url.text());
     }
 
-    /** Records name hosts: whoever tells the one tells where the others are. */
+    /**
+ * SRV records name hosts, so the same name server must resolve those too.
+ */
     private Dns dns() {
         if (given.dnsServer != null) {
             Given.address("--dns-server", given.dnsServer);
@@ -262,10 +261,10 @@ public final class JoinCommand implements Callable<Integer> {
         if (why.isPresent()) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "%x has no vote after %d s: %s"
+                    "%x was not promoted after %d s: %s"
                             .formatted(joined.id(), limit.toSeconds(), why.get()));
         }
-        run.tell("%x has its vote".formatted(joined.id()));
+        run.tell("%x promoted to voting member".formatted(joined.id()));
     }
 
     private static void require(boolean good, String message) {

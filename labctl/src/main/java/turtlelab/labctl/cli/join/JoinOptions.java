@@ -5,7 +5,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** elastic-etcd's flags, with one dash or two, and its environment behind them. */
+/**
+ * The flags of elastic-etcd, with one dash or two, and its environment variables as fallbacks.
+ */
 final class JoinOptions {
     @Option(
             names = {"--discovery", "-discovery"},
@@ -22,13 +24,13 @@ final class JoinOptions {
     @Option(
             names = {"--discovery-srv-name", "-discovery-srv-name"},
             paramLabel = "NAME",
-            description = "Ask for _etcd-server-NAME.")
+            description = "Look up _etcd-server-NAME.")
     String suffix = "";
 
     @Option(
             names = "--dns-server",
             paramLabel = "HOST:PORT",
-            description = "Ask this name server instead of the machine's.")
+            description = "Use this name server instead of the machine's.")
     @Nullable String dnsServer;
 
     @Option(
@@ -62,18 +64,14 @@ final class JoinOptions {
             names = {"--join-strategy", "-join-strategy"},
             paramLabel = "STRATEGY",
             description =
-                    "prepare: somebody made an entry; add: while there is room; replace: take the"
-                            + " place of its former self or of one dead member of a full cluster;"
-                            + " prune: remove all dead members first (replace)"
-                            + " [ELASTIC_ETCD_JOIN_STRATEGY].")
+                    "prepare: use a member entry added beforehand; add: add a member unless the cluster is full; replace: replace this node's old member, or one dead member of a full cluster; prune: remove all dead members first (replace) [ELASTIC_ETCD_JOIN_STRATEGY].")
     @Nullable String strategy;
 
     @Option(
             names = {"--cluster-size", "-cluster-size"},
             paramLabel = "N",
             description =
-                    "Most members; -1: as the discovery URL says; 0: any (-1)"
-                            + " [ELASTIC_ETCD_CLUSTER_SIZE].")
+                    "Maximum members; -1: from the discovery URL; 0: unlimited (-1) [ELASTIC_ETCD_CLUSTER_SIZE].")
     @Nullable String clusterSize;
 
     @Option(
@@ -108,7 +106,9 @@ final class JoinOptions {
             hidden = true)
     @Nullable String ignored;
 
-    /** How many ways to the cluster were named by flags; each is stronger than the environment. */
+    /**
+ * The number of discovery methods given as flags; each overrides the environment.
+ */
     int ways() {
         return (discovery == null ? 0 : 1) + (domain == null ? 0 : 1) + (seeds.isEmpty() ? 0 : 1);
     }

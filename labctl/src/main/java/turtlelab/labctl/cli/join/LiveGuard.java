@@ -18,8 +18,7 @@ import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.quorum.WhatIf;
 
 /**
- * The quorum guard's word on {@code labctl ctl member add}, after a look at every member. Where
- * nobody lists the members it has nothing to say: the cluster's own answer explains more.
+ * A quorum guard for {@code labctl ctl member add} that probes every member first. If the member list is unavailable it allows the request, since the cluster's own error explains more.
  */
 public record LiveGuard(Supplier<Pass> passes) implements AddGuard {
     private static final Duration PROBE = Duration.ofSeconds(2);
@@ -37,7 +36,7 @@ public record LiveGuard(Supplier<Pass> passes) implements AddGuard {
         } catch (ClusterRefused e) {
             return new Answer(
                     Optional.empty(),
-                    Optional.of("warning: the quorum guard may not look: " + e.getMessage()));
+                    Optional.of("warning: the quorum guard cannot inspect the cluster: " + e.getMessage()));
         } catch (IOException _) {
             return new Answer(Optional.empty(), Optional.empty());
         }

@@ -14,11 +14,9 @@ import turtlelab.labctl.quorum.Sums;
 /** {@code labctl quorum}. */
 @Command(
         name = "quorum",
-        header = "Do the sums: how many may fail, and which change is safe.",
+        header = "Calculate how many members may fail, and which change is safe.",
         description =
-                "Works through the steps in this order: remove dead members, remove living ones,"
-                    + " add. A member that is added counts at once, whether it ever starts or not."
-                    + " Exits with 2 when a step is not safe.",
+                "Evaluates the steps in this order: remove dead members, remove live ones, add. An added member counts toward the quorum at once, even if it never starts. Exits with 2 when a step is not safe.",
         footer = {
             "%nExamples:",
             "  labctl quorum --members 3",
@@ -32,16 +30,16 @@ public final class QuorumCommand implements Callable<Integer> {
     @Option(names = "--members", required = true, paramLabel = "N", description = "Voters.")
     private int members;
 
-    @Option(names = "--down", paramLabel = "N", description = "So many of them are down.")
+    @Option(names = "--down", paramLabel = "N", description = "Voters that are down.")
     private int down;
 
-    @Option(names = "--remove-dead", paramLabel = "N", description = "Remove so many dead ones.")
+    @Option(names = "--remove-dead", paramLabel = "N", description = "Dead members to remove.")
     private int removeDead;
 
-    @Option(names = "--remove", paramLabel = "N", description = "Remove so many living ones.")
+    @Option(names = "--remove", paramLabel = "N", description = "Live members to remove.")
     private int remove;
 
-    @Option(names = "--add", paramLabel = "N", description = "Add so many, one at a time.")
+    @Option(names = "--add", paramLabel = "N", description = "Members to add, one at a time.")
     private int add;
 
     @Option(names = "--learner", description = "Add them as learners, promote when caught up.")

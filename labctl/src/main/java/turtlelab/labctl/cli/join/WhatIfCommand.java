@@ -28,10 +28,9 @@ import turtlelab.labctl.quorum.WhatIf;
 /** {@code labctl what-if}. */
 @Command(
         name = "what-if",
-        header = "Tell what would happen to the live cluster, and do nothing.",
+        header = "Show what an action would do to the live cluster (a dry run).",
         description =
-                "Looks at every member now and asks the guard. Exits with 2 when the cluster would"
-                        + " lose its quorum.",
+                "Probes every member and consults the quorum guard. Exits with 2 when the cluster would lose its quorum.",
         footer = {
             "%nExamples:",
             "  labctl what-if kill turtle2",
@@ -43,7 +42,9 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     private static final Duration PROBE = Duration.ofSeconds(2);
 
-    /** What might happen. */
+    /**
+ * The action to evaluate.
+ */
     enum Act {
         kill,
         stop,
@@ -54,14 +55,14 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Parameters(index = "0", paramLabel = "ACT", description = "${COMPLETION-CANDIDATES}.")
+    @Parameters(index = "0", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}.")
     private Act act = Act.kill;
 
     @Parameters(
             index = "1..*",
             arity = "0..*",
             paramLabel = "NODE",
-            description = "Nodes it would happen to, or 'leader'; none for add.")
+            description = "The affected nodes, or 'leader'; none for add.")
     private List<String> names = List.of();
 
     @Option(names = "--learner", description = "Add as a learner.")
@@ -92,7 +93,9 @@ public final class WhatIfCommand implements Callable<Integer> {
         return String.join(", ", names.stream().distinct().toList());
     }
 
-    /** A verdict in JSON; what it does not have is empty. */
+    /**
+ * The JSON output; fields that do not apply are empty.
+ */
     private record Told(String what, boolean allowed, String sums, String warning, String cure) {
         static Told of(String what, Verdict verdict) {
             return switch (verdict) {
@@ -111,7 +114,9 @@ public final class WhatIfCommand implements Callable<Integer> {
         };
     }
 
-    /** "leader" stands for whoever leads now. */
+    /**
+ * The member names, with "leader" resolved to the current leader.
+ */
     private List<String> members(LiveLab lab) throws InterruptedException {
         var meant = new ArrayList<String>();
         for (var name : names) {

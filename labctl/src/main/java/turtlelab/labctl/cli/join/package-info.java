@@ -1,4 +1,6 @@
-/** Verbs about members: the arithmetic of the quorum, and joining a cluster. */
+/**
+ * Membership commands: quorum arithmetic, and joining a cluster.
+ */
 @NullMarked
 package turtlelab.labctl.cli.join;
 

@@ -7,11 +7,15 @@ import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lesson.Desk;
 import turtlelab.labctl.lesson.Sitting;
 
-/** What a learner reads in the terminal. Each thing that it says ends with what to type next. */
+/**
+ * A printer of lessons for the terminal. Each output ends with the command to type next.
+ */
 record Board(Session session) {
     private static final int WIDEST = 88;
 
-    /** The step, with all that was asked of it so far. */
+    /**
+ * Prints the step, with the hints requested so far.
+ */
     void show(Sitting sitting) {
         var lesson = sitting.lesson();
         var progress = sitting.progress();
@@ -56,18 +60,22 @@ record Board(Session session) {
             say("  %d) ".formatted(i + 1), prediction.answers().get(i) + own);
         }
         if (prediction.chosen().isEmpty()) {
-            say("Say what you expect with `labctl lesson predict N`; nobody scores it.");
+            say("Enter your guess with `labctl lesson predict N`; it is not scored.");
         }
     }
 
-    /** What there is to learn of a step that is met, and how to go on. */
+    /**
+ * Prints the outcome of a completed step, and how to continue.
+ */
     void met(Sitting sitting) {
         outcome(sitting);
         line("");
         say("Go on with `labctl lesson next`.");
     }
 
-    /** The same without the way on. */
+    /**
+ * Prints only the outcome of a completed step.
+ */
     void outcome(Sitting sitting) {
         say(
                 place(sitting)
@@ -98,7 +106,9 @@ record Board(Session session) {
         say("Answer: ", "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
     }
 
-    /** What the teacher has written, each message as one harmless line. */
+    /**
+ * Prints the teacher's messages, each sanitized to one line.
+ */
     void notice(String text) {
         for (var message : text.split(Desk.BETWEEN_NOTICES, -1)) {
             say("Your teacher says: ", Printable.line(message, " "));

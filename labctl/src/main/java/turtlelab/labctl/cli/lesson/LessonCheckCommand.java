@@ -8,11 +8,11 @@ import turtlelab.labctl.lesson.Course;
 /** {@code labctl lesson check}. */
 @Command(
         name = "check",
-        header = "Look whether the step is done, and name what is missing.",
+        header = "Check whether the step is done, and show what is missing.",
         description = "Exits with 0 when it is done, else with 7.",
         footer = {"%nExamples:", "  labctl lesson check", "  labctl lesson check --all"})
 final class LessonCheckCommand extends LessonVerb {
-    @Option(names = "--all", description = "Name all that is missing, not only the first.")
+    @Option(names = "--all", description = "Show everything that is missing, not only the first item.")
     private boolean all;
 
     @Option(names = "--json", description = "Print JSON.")

@@ -10,11 +10,10 @@ import turtlelab.labctl.lesson.Course;
         name = "lesson",
         header = "Learn on a real cluster: fifteen lessons that check what you did.",
         description = {
-            "A lesson raises a lab of its own, tells you what to try, and looks at the cluster and"
-                    + " at what you have typed with labctl and its etcdctl.",
-            "Without a verb it shows where you are."
+            "A lesson creates its own lab, tells you what to try, and checks the cluster and the labctl and etcdctl commands that you ran.",
+            "Without a subcommand it shows the current step."
         },
-        synopsisSubcommandLabel = "[VERB]",
+        synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             LessonListCommand.class,
             LessonStartCommand.class,

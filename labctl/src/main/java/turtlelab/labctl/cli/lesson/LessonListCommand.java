@@ -27,7 +27,9 @@ final class LessonListCommand extends LessonVerb {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    /** A lesson, and how far the learner is with it. */
+    /**
+ * A lesson and the learner's progress in it.
+ */
     record Row(String name, String title, String goal, int minutes, String after, String state) {}
 
     @Override

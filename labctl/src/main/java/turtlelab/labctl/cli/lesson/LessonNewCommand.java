@@ -14,20 +14,20 @@ import turtlelab.labctl.cli.open.Given;
 /** {@code labctl lesson new}. */
 @Command(
         name = "new",
-        header = "Make the folder of a small lesson that works, to write your own from.",
+        header = "Create a small working lesson as a template for your own.",
         footer = {"%nExample:", "  labctl lesson new 01-my-lesson"})
 final class LessonNewCommand extends LessonVerb {
-    @Parameters(paramLabel = "FOLDER", description = "Its name, without a number, is the lesson's.")
+    @Parameters(paramLabel = "FOLDER", description = "The new folder; its name without the number is the lesson's name.")
     private String name = "";
 
     @Override
     int act() throws IOException {
         var folder = session().folder().resolve(name).normalize();
         if (!String.valueOf(folder.getFileName()).matches(Draft.FOLDER)) {
-            throw Given.wrong(name + ": use small letters, digits and dashes, as in 01-my-lesson");
+            throw Given.wrong(name + ": use lowercase letters, digits and dashes, as in 01-my-lesson");
         }
         if (Files.exists(folder, LinkOption.NOFOLLOW_LINKS)) {
-            throw Given.wrong(name + " is there already: choose another name");
+            throw Given.wrong(name + " already exists: choose another name");
         }
         Files.createDirectories(folder);
         for (var file : List.of(Draft.RULES, Draft.TEXT)) {
@@ -37,8 +37,7 @@ final class LessonNewCommand extends LessonVerb {
         }
         var path = name.contains("/") ? name : "./" + name;
         board().say(
-                        ("Edit %1$s/lesson.yaml and %1$s/text.md. Then prove it with `labctl lesson"
-                             + " test %1$s`, and try it with `labctl lesson start %1$s`.")
+                        ("Edit %1$s/lesson.yaml and %1$s/text.md. Then test it with `labctl lesson test %1$s`, and try it with `labctl lesson start %1$s`.")
                                 .formatted(path));
         return ExitCodes.OK;
     }

@@ -11,8 +11,7 @@ import turtlelab.labctl.lesson.Course;
         name = "next",
         header = "Go on to the next step, or to the next lesson.",
         description =
-                "Of a step that is not done it names what is missing and exits with 7. Asked"
-                        + " again, it goes on all the same.",
+                "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step.",
         footer = {"%nExample:", "  labctl lesson next"})
 final class LessonNextCommand extends LessonVerb {
     @Mixin private final Replacing replacing = new Replacing();
@@ -25,7 +24,7 @@ final class LessonNextCommand extends LessonVerb {
         if (!progress.met() && !progress.here().told()) {
             board().say(Board.place(course.tutor().note(sitting, Progress::told)) + ". Not yet:");
             board().say("  ", sitting.unmet().getFirst());
-            board().say("To skip this step, say `labctl lesson next` again.");
+            board().say("To skip this step, run `labctl lesson next` again.");
             return ExitCodes.CHECK_FAILED;
         }
         if (progress.met() && !progress.here().told()) {

@@ -30,7 +30,7 @@ final class LessonPackCommand extends LessonVerb {
     @Override
     int act() throws IOException {
         if (!pack.endsWith(".zip")) {
-            throw Given.wrong(pack + ": name the pack first, and let its name end in .zip");
+            throw Given.wrong(pack + ": the first argument must be the pack, ending in .zip");
         }
         var here = session().folder();
         var shelf =

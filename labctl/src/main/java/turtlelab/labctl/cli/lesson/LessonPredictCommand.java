@@ -10,7 +10,7 @@ import turtlelab.labctl.lesson.Course;
 @Command(
         name = "predict",
         header = "Say what you expect, before you try it.",
-        description = "The answer comes when the step is done. Nobody scores it, or is told.",
+        description = "The answer is shown when the step is done. Your guess is not scored or shared.",
         footer = {"%nExample:", "  labctl lesson predict 2"})
 final class LessonPredictCommand extends LessonVerb {
     @Parameters(paramLabel = "N", description = "The number of your answer.")
@@ -23,7 +23,7 @@ final class LessonPredictCommand extends LessonVerb {
         var answers =
                 sitting.prediction()
                         .orElseThrow(
-                                () -> Given.wrong("this step asks nothing: see `labctl lesson`"))
+                                () -> Given.wrong("this step has no question: see `labctl lesson`"))
                         .answers();
         if (number < 1 || number > answers.size()) {
             throw Given.wrong(

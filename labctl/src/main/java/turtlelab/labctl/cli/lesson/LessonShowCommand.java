@@ -8,7 +8,7 @@ import turtlelab.labctl.lesson.Course;
 /** {@code labctl lesson show}. */
 @Command(
         name = "show",
-        header = "Show the step at which you are, with the hints that you have asked for.",
+        header = "Show the current step, with the hints that you have asked for.",
         footer = {"%nExamples:", "  labctl lesson show", "  labctl lesson show --json"})
 final class LessonShowCommand extends LessonVerb {
     @Option(names = "--json", description = "Print JSON.")

@@ -13,12 +13,12 @@ import turtlelab.labctl.lesson.Course;
 @Command(
         name = "solve",
         header = "Do this step for you, and show each command.",
-        description = "Exits with 7 when the step is not done by that.",
+        description = "Exits with 7 if the step is still not done afterwards.",
         footer = {"%nExample:", "  labctl lesson solve"})
 final class LessonSolveCommand extends LessonVerb {
     @Option(
             names = "--strict",
-            description = "Fail also when a command ends otherwise than the solution says.")
+            description = "Also fail if a command's exit status differs from the solution's.")
     private boolean strict;
 
     @Override

@@ -9,10 +9,9 @@ import turtlelab.labctl.cli.open.Given;
 /** {@code labctl lesson start}. */
 @Command(
         name = "start",
-        header = "Begin a lesson: raise its lab, and show its first step.",
+        header = "Begin a lesson: create its lab, and show its first step.",
         description =
-                "Its lab takes the place of the one that stands. A lab with keys that no lesson has"
-                        + " made is left alone unless you say --replace.",
+                "Its lab replaces the existing one. A lab with keys that no lesson created is left alone unless you pass --replace.",
         footer = {
             "%nExamples:",
             "  labctl lesson start first-cluster",
@@ -41,7 +40,7 @@ final class LessonStartCommand extends LessonVerb {
         var origin = origin(word);
         var shelf = shelf(origin);
         if (origin.isEmpty() && name != null) {
-            throw Given.wrong("'%s' is a lesson, and no pack: name one lesson".formatted(word));
+            throw Given.wrong("'%s' is a lesson, not a pack: name one lesson".formatted(word));
         }
         var wanted = origin.isEmpty() ? word : name;
         var draft =

@@ -8,7 +8,7 @@ import turtlelab.labctl.lesson.Course;
 @Command(
         name = "stop",
         header = "End the lesson, and take its lab down.",
-        description = "Which lessons you have finished stays in .lab-lessons. Safe to repeat.",
+        description = "The list of finished lessons is kept in .lab-lessons. Safe to repeat.",
         footer = {"%nExample:", "  labctl lesson stop"})
 final class LessonStopCommand extends LessonVerb {
     @Override

@@ -19,11 +19,9 @@ import turtlelab.labctl.lesson.Proof;
 /** {@code labctl lesson test}. */
 @Command(
         name = "test",
-        header = "Prove lessons: each step is red before its solution, and green after it.",
+        header = "Test lessons: each step fails before its solution, and passes after it.",
         description =
-                "Plays each lesson to its end, resets it, and sees its first step red again. That"
-                        + " happens in a folder of its own, so your progress stays; beside a lab"
-                        + " that stands, take a seat. Exits with 7 when a lesson fails.",
+                "Runs each lesson to its end, resets it, and checks that its first step fails again. It uses a temporary folder, so your progress is kept; if a lab is running, use --seat. Exits with 7 when a lesson fails.",
         footer = {
             "%nExamples:",
             "  labctl lesson test",
@@ -39,7 +37,9 @@ final class LessonTestCommand extends LessonVerb {
     @Option(names = "--verbose", description = "Show all that a learner would see.")
     private boolean verbose;
 
-    /** A lesson, and the words by which it is started. */
+    /**
+ * A lesson, and the arguments that start it.
+ */
     private record Candidate(Lesson lesson, List<String> words) {}
 
     @Override
@@ -52,7 +52,7 @@ final class LessonTestCommand extends LessonVerb {
         }
         if (candidates.size() > 1) {
             board().line(
-                            "%d of %d lessons are proved."
+                            "%d of %d lessons passed."
                                     .formatted(candidates.size() - failed, candidates.size()));
         }
         return failed == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
@@ -84,7 +84,7 @@ final class LessonTestCommand extends LessonVerb {
                         stage -> bench.tell(name + ": " + stage));
         Optional<String> flaw;
         try (var _ =
-                CtrlC.interruptsThisThread(() -> bench.tell("labctl: broken off. Tidying up."))) {
+                CtrlC.interruptsThisThread(() -> bench.tell("labctl: interrupted. Cleaning up."))) {
             try {
                 flaw = proof.flaw(candidate.lesson(), candidate.words());
             } finally {
@@ -104,7 +104,7 @@ final class LessonTestCommand extends LessonVerb {
         if (stopped.exit() == 0 && down.exit() == 0) {
             Tree.remove(folder);
         } else {
-            bench().tell("Something is left: run `labctl down --lab %s`.".formatted(folder));
+            bench().tell("Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
         }
         if (brokenOff) {
             throw new InterruptedException();

@@ -29,7 +29,9 @@ import turtlelab.labctl.lesson.Desk;
 import turtlelab.labctl.lesson.Library;
 import turtlelab.labctl.lesson.Sitting;
 
-/** What all verbs of {@code labctl lesson} share. */
+/**
+ * The base class of the {@code labctl lesson} commands.
+ */
 abstract class LessonVerb implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
     @Spec private @Nullable CommandSpec spec;
@@ -71,7 +73,9 @@ abstract class LessonVerb implements Callable<Integer> {
         return new Board(session());
     }
 
-    /** The lesson that runs, after a look. */
+    /**
+ * The state of the running lesson, freshly evaluated.
+ */
     static Sitting sitting(Course course) throws InterruptedException {
         return course.tutor()
                 .look()
@@ -88,7 +92,9 @@ abstract class LessonVerb implements Callable<Integer> {
                 .orElseGet(() -> Library.of(session().surroundings().programs()));
     }
 
-    /** The folder or pack that this word names, unless it names one of labctl's lessons. */
+    /**
+ * The folder or pack that the argument names; empty for a built-in lesson.
+ */
     final Optional<Path> origin(String word) {
         var own = shelf(Optional.empty());
         if (own.find(word).isPresent()) {
@@ -114,7 +120,7 @@ abstract class LessonVerb implements Callable<Integer> {
     /** Begins a lesson in the learner's language, and shows its first step. */
     final int begin(Draft draft, Optional<Path> origin, boolean replace)
             throws InterruptedException {
-        var _ = draft.read(); // mistakes are told with the names of the author's files
+        var _ = draft.read(); // reports errors with the author's file names
         var course = new Course(bench());
         course.start(draft.in(language()), origin, replace);
         desk().dropNotice();
@@ -131,7 +137,9 @@ abstract class LessonVerb implements Callable<Integer> {
                 .replaceFirst("[^a-z].*", "");
     }
 
-    /** Where the learner is, for a program. */
+    /**
+ * The learner's progress as JSON.
+ */
     static String json(Sitting sitting) {
         var all = new LinkedHashMap<String, Object>();
         all.put("lesson", sitting.lesson().name());
@@ -146,11 +154,13 @@ abstract class LessonVerb implements Callable<Integer> {
         return Json.write(all);
     }
 
-    /** The option of verbs that raise a lab. */
+    /**
+ * The option of commands that create a lab.
+ */
     static final class Replacing {
         @Option(
                 names = "--replace",
-                description = "Also in the place of a lab with keys that no lesson has made.")
+                description = "Replace the lab even if it has keys that no lesson created.")
         boolean isWanted;
     }
 }

@@ -20,7 +20,9 @@ import turtlelab.labctl.lab.Programs;
 import turtlelab.labctl.lesson.Workbench;
 import turtlelab.labctl.render.Terminal;
 
-/** This run of labctl, as a lesson uses it. */
+/**
+ * An adapter that gives lessons access to this run of labctl.
+ */
 final class OwnBench implements Workbench {
     private final LabOptions options;
     private final LabFolder folder;
@@ -46,7 +48,9 @@ final class OwnBench implements Workbench {
         return options.session().surroundings().time();
     }
 
-    /** The same one while its record is the same: it has the connections. */
+    /**
+ * Cached while the lab's record is unchanged, to reuse its connections.
+ */
     @Override
     public Optional<LiveLab> raised() {
         var recorded = folder.raised();
@@ -73,7 +77,9 @@ final class OwnBench implements Workbench {
         return runIn(Objects.requireNonNull(folder.path().getParent()), words, input);
     }
 
-    /** Runs a command in this folder, without the learner's settings for clients. */
+    /**
+ * Runs a command in this folder, without the learner's ETCDCTL variables.
+ */
     Ran runIn(Path where, List<String> words, String input) {
         var said = new ByteArrayOutputStream();
         var print = new PrintStream(said, true, UTF_8);

@@ -4,13 +4,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The Markdown of lessons for a terminal: wrapped, but never within a command. */
+/**
+ * A formatter that wraps lesson Markdown for a terminal, but never inside a command.
+ */
 record Paragraphs(int width) {
     private static final Pattern WORD = Pattern.compile("(?:`[^`]*`|\\S)+");
     private static final Pattern ITEM = Pattern.compile("(?s)([*-]|[0-9]+\\.) (.*)");
     private static final Pattern COMMAND = Pattern.compile("`([^`]*)`");
 
-    /** The lines of a text; an item that is one command stands alone, ready to be copied. */
+    /**
+ * The wrapped lines; a list item that is one command gets its own line, ready to copy.
+ */
     List<String> of(String text) {
         var lines = new ArrayList<String>();
         for (var paragraph : text.strip().split("\n\\s*\n", -1)) {
@@ -35,7 +39,9 @@ record Paragraphs(int width) {
                 : wrapped("  " + item.group(1) + " ", item.group(2));
     }
 
-    /** The text behind this beginning, with its other lines under it. */
+    /**
+ * Wraps the text after the prefix, with a hanging indent.
+ */
     List<String> wrapped(String beginning, String text) {
         var lines = new ArrayList<String>();
         var line = new StringBuilder(beginning);

@@ -1,4 +1,6 @@
-/** The verb {@code lesson}. */
+/**
+ * The subcommands of {@code labctl lesson}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.lesson;
 

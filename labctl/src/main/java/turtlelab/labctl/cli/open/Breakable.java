@@ -3,7 +3,9 @@ package turtlelab.labctl.cli.open;
 import turtlelab.drivers.exec.CtrlC;
 import turtlelab.labctl.render.Progress;
 
-/** Progress of work that the user may break off by Ctrl-C, until it is closed. */
+/**
+ * A progress display that keeps a Ctrl-C handler installed until it is closed.
+ */
 record Breakable(Progress progress, CtrlC ctrlC) implements Progress {
 
     @Override

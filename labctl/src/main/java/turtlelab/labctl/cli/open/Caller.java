@@ -2,7 +2,9 @@ package turtlelab.labctl.cli.open;
 
 import java.util.List;
 
-/** Runs labctl within labctl, for verbs that play others. No shell sees the words. */
+/**
+ * An in-process runner of labctl commands, for commands that run others. No shell is involved.
+ */
 public interface Caller {
     /**
      * Runs one command line, with the streams, folder and environment of this session.

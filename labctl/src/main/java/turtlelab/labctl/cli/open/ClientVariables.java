@@ -8,7 +8,7 @@ import turtlelab.labctl.cert.Bearer;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The variables by which etcdctl knows certificates and its user; labctl knows them by the same.
+ * The etcdctl environment variables for certificates and login, which labctl also reads.
  */
 public final class ClientVariables {
     private static final String CACERT = "ETCDCTL_CACERT";
@@ -17,7 +17,9 @@ public final class ClientVariables {
 
     private ClientVariables() {}
 
-    /** {@code USER:PASSWORD}; empty for nobody. */
+    /**
+ * {@code USER:PASSWORD}; empty if no user is set.
+ */
     public static String login(Map<String, String> environment) {
         var user = environment.getOrDefault("ETCDCTL_USER", "");
         var password = environment.getOrDefault("ETCDCTL_PASSWORD", "");
@@ -31,7 +33,9 @@ public final class ClientVariables {
                 environment.getOrDefault(CACERT, ""));
     }
 
-    /** Lines for a shell that make etcdctl this client of the lab. */
+    /**
+ * Shell exports that connect etcdctl to the lab with this certificate.
+ */
     public static List<String> exports(LiveLab lab, Bearer bearer) {
         var files = lab.authority().files(bearer);
         return List.of(

@@ -9,14 +9,18 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Reason;
 import turtlelab.join.tls.UnusableFile;
 
-/** What a user is told when a verb fails, a line for each thing that went wrong. */
+/**
+ * A formatter of command failures for the user, with one line per error.
+ */
 public final class Complaint {
 
     private static final String FULL = "No space left on device";
 
     private Complaint() {}
 
-    /** The lines, without repetition; none for a defect of our own, which shows its trace. */
+    /**
+ * The distinct error lines; none for a bug in labctl, which gets a stack trace instead.
+ */
     public static List<String> about(Exception failure) {
         return switch (failure) {
             case LabFailure e -> withOthers(e);
@@ -40,11 +44,13 @@ public final class Complaint {
                 : String.valueOf(failure.getMessage());
     }
 
-    /** Files fail for reasons outside of labctl, which its user must cure. */
+    /**
+ * Describes a file error, whose cause is outside labctl and for the user to fix.
+ */
     private static String explain(IOException e) {
         var what = String.valueOf(e.getMessage());
         if (what.contains(FULL)) {
-            return "the disk is full (%s): make room, see `df -h`, then repeat this"
+            return "the disk is full (%s): free some space, see `df -h`, then try again"
                     .formatted(what);
         }
         return e instanceof FileSystemException file

@@ -3,16 +3,20 @@ package turtlelab.labctl.cli.open;
 import java.util.List;
 import picocli.CommandLine.Option;
 
-/** Which cluster a verb is about, by the client URLs of some members. */
+/**
+ * The option that selects a cluster by the client URLs of some members.
+ */
 public final class Endpoints {
     @Option(
             names = "--endpoints",
             split = ",",
             paramLabel = "URL",
-            description = "Client URLs of some members; else those of the raised lab.")
+            description = "Client URLs of some members (default: those of the current lab).")
     private List<String> urls = List.of();
 
-    /** Those that were given, else the raised lab's; empty when no lab is raised. */
+    /**
+ * The given URLs, or else the current lab's; empty if there is no lab.
+ */
     public List<String> orThoseOf(LabOptions lab) {
         if (urls.isEmpty()) {
             return lab.ifRaised().map(it -> List.of(it.endpoints().split(","))).orElse(List.of());

@@ -2,7 +2,9 @@ package turtlelab.labctl.cli.open;
 
 import turtlelab.drivers.exec.LabFailure;
 
-/** What labctl's exit codes mean; the one place where failures become numbers. */
+/**
+ * The exit codes of labctl, and the only mapping of failures to them.
+ */
 public final class ExitCodes {
 
     public static final int OK = 0;
@@ -13,7 +15,9 @@ public final class ExitCodes {
     /** A guard refused. */
     public static final int REFUSED = 2;
 
-    /** There is no room for another member. */
+    /**
+ * The cluster has reached its maximum size.
+ */
     public static final int FULL = 3;
 
     /** A node or a command failed. */
@@ -22,16 +26,24 @@ public final class ExitCodes {
     /** The cluster is not healthy. */
     public static final int UNHEALTHY = 5;
 
-    /** Somebody else was quicker: try again. */
+    /**
+ * A concurrent operation won a race: try again.
+ */
     public static final int RACE = 6;
 
-    /** A check found something. */
+    /**
+ * A check found a problem.
+ */
     public static final int CHECK_FAILED = 7;
 
-    /** A check found nothing, and could not have. */
+    /**
+ * A check was inconclusive.
+ */
     public static final int NOTHING_PROVED = 8;
 
-    /** Ended by Ctrl-C, as shells count it. */
+    /**
+ * Interrupted by Ctrl-C, by the shell convention.
+ */
     public static final int INTERRUPTED = 130;
 
     private ExitCodes() {}

@@ -6,11 +6,15 @@ import turtlelab.ctl.flag.GoDuration;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.srv.DnsJava;
 
-/** Reads what was given on the command line, and refuses it by the name of its flag. */
+/**
+ * Parsers and validators of option values, whose errors name the flag.
+ */
 public final class Given {
     private Given() {}
 
-    /** A length of time as Go writes it: {@code 500ms}, {@code 2s}, {@code 1h}. */
+    /**
+ * A duration in Go's syntax: {@code 500ms}, {@code 2s}, {@code 1h}.
+ */
     public static Duration duration(String flag, String text) {
         return GoDuration.parse(text)
                 .filter(it -> !it.isNegative())
@@ -26,19 +30,25 @@ public final class Given {
         }
     }
 
-    /** A number of things, from the least that makes sense. */
+    /**
+ * Rejects a number below the minimum.
+ */
     public static void atLeast(long least, String flag, long number) {
         if (number < least) {
             throw wrong("%s %d: use %d or more".formatted(flag, number, least));
         }
     }
 
-    /** A client's or a service's URL, as people write it: with or without {@code http://}. */
+    /**
+ * The URL, with {@code http://} added if it has no scheme.
+ */
     public static String url(String text) {
         return text.contains("://") ? text : "http://" + text;
     }
 
-    /** A mistake on the command line. */
+    /**
+ * A usage error.
+ */
     public static LabFailure wrong(String message) {
         return new LabFailure(LabFailure.Kind.CONFIGURATION, message);
     }

@@ -18,32 +18,31 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Seat;
 
 /**
- * Which lab a verb is about. A lab that was raised stays as it was raised, whatever {@code
- * lab.yaml} says meanwhile; options that contradict it are refused.
+ * The options that select a command's lab. An existing lab keeps the configuration that it was created with, even if {@code lab.yaml} changes; conflicting options are rejected.
  */
 public final class LabOptions {
 
     private static final String ELECTION_TIMEOUT = "election-timeout";
 
     private static final String NONE =
-            "no lab is raised in %s: run `labctl up`, or go to the folder of your lab";
+            "no lab exists in %s: run `labctl up`, or go to the folder of your lab";
     private static final String OTHER_MACHINES =
             "This folder also has Vagrant machines, which are left alone. labctl takes them over"
                     + " after `labctl down`; `vagrant destroy` removes them.";
 
     private static final String USUAL =
-            "No lab.yaml here: raising the usual lab. `labctl init` writes one to change.";
+            "No lab.yaml here: creating the default lab. `labctl init` writes one to edit.";
 
     @Option(
             names = "--lab",
             paramLabel = "FILE",
-            description = "The lab's file, or its folder; else the nearest here or above.")
+            description = "The lab's file or folder (default: the nearest here or above).")
     private @Nullable Path file;
 
     @Option(
             names = "--driver",
             paramLabel = "NAME",
-            description = "Where nodes live: " + Drivers.NAMES + ".")
+            description = "Where nodes run: " + Drivers.NAMES + ".")
     private @Nullable String driver;
 
     @Option(
@@ -58,7 +57,9 @@ public final class LabOptions {
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec verb;
 
-    /** The lab of this run, for a verb whose words picocli does not parse. */
+    /**
+ * The current lab, for a command whose arguments picocli does not parse.
+ */
     public static Optional<LiveLab> ifRaisedIn(Session session) {
         var options = new LabOptions();
         options.given = session;
@@ -72,7 +73,9 @@ public final class LabOptions {
         return given != null ? given : ((Session.Source) root()).session();
     }
 
-    /** The way to other verbs. */
+    /**
+ * The invoker for other commands.
+ */
     public Caller caller() {
         return (Caller) root();
     }
@@ -85,10 +88,9 @@ public final class LabOptions {
     }
 
     /**
-     * The lab that is raised, for verbs that need one.
-     *
-     * @throws LabFailure when none is
-     */
+ * The existing lab, for commands that need one.
+ * @throws LabFailure if there is none
+ */
     public LiveLab raised() {
         return ifRaised()
                 .orElseThrow(
@@ -98,7 +100,9 @@ public final class LabOptions {
                                         NONE.formatted(folder().path().getParent()) + seats()));
     }
 
-    /** A line more where labs of other seats are here; else nothing. */
+    /**
+ * An extra message line if other seats have labs here; otherwise empty.
+ */
     public String seats() {
         var seats = place().seats().stream().map(Seat::toString).toList();
         return seats.isEmpty()
@@ -107,21 +111,27 @@ public final class LabOptions {
                         .formatted(String.join(", ", seats));
     }
 
-    /** Tells the machine's list of labs what has become of this one. */
+    /**
+ * Updates this lab's entry in the machine's lab registry.
+ */
     public void enrol() {
         try {
             session().roster().update(folder());
         } catch (LabFailure _) {
-            return; // a damaged record, of which the verb has told
+            return; // a damaged record, which the command has already reported
         }
     }
 
-    /** The lab that is raised, if one is. */
+    /**
+ * The existing lab, if any.
+ */
     public Optional<LiveLab> ifRaised() {
         return folder().raised().map(this::checked).or(this::found).map(this::live);
     }
 
-    /** The lab of the file, when its nodes are there though no labctl has made them. */
+    /**
+ * Adopts the lab of the file if its nodes exist, although labctl did not create them.
+ */
     private Optional<Lab> found() {
         if ((!place().hasFile() && place().machines().isEmpty()) || session().seat().isPresent()) {
             return Optional.empty();
@@ -134,7 +144,9 @@ public final class LabOptions {
         return Optional.of(lab);
     }
 
-    /** The lab that is raised, else the one to raise: as the file and the options say. */
+    /**
+ * The existing lab, or else the one that the file and the options describe.
+ */
     public LiveLab planned(Optional<Integer> count) {
         var raised = folder().raised().map(this::checked);
         raised.ifPresent(lab -> count.ifPresent(it -> checkCount(lab, it)));
@@ -145,11 +157,9 @@ public final class LabOptions {
     }
 
     /**
-     * The same for a verb that raises it.
-     *
-     * @throws LabFailure when it is not raised yet and has a number of nodes that makes no sense;
-     *     one that is raised may have grown to any
-     */
+ * Like {@link #planned}, for a command that creates the lab.
+ * @throws LabFailure if a new lab has an invalid node count; an existing lab may have any count
+ */
     public LiveLab toRaise(Optional<Integer> count) {
         var lab = planned(count);
         if (folder().raised().isEmpty()) {
@@ -205,7 +215,9 @@ public final class LabOptions {
         return network == null ? lab : moved(lab, network);
     }
 
-    /** As the Vagrantfile moves machines: {@code LAB_NET} in the environment. */
+    /**
+ * Applies {@code LAB_NET} from the environment, as the Vagrantfile does.
+ */
     private static Lab moved(Lab lab, String network) {
         if (!network.matches("[0-9]{1,3}([.][0-9]{1,3}){2}")) {
             throw new LabFailure(
@@ -216,7 +228,9 @@ public final class LabOptions {
         return lab.onNetwork(network);
     }
 
-    /** As the Vagrantfile counts: {@code TURTLES} in the environment. */
+    /**
+ * The node count from {@code TURTLES} in the environment, as the Vagrantfile reads it.
+ */
     private Optional<Integer> turtles() {
         var turtles = variables().get("TURTLES");
         if (turtles != null && !turtles.matches("[1357]")) {
@@ -247,11 +261,13 @@ public final class LabOptions {
         }
     }
 
-    /** The refusal of what contradicts the lab that stands. */
+    /**
+ * The error for an option that conflicts with the existing lab.
+ */
     public static LabFailure raisedOtherwise(String how) {
         return new LabFailure(
                 LabFailure.Kind.REFUSED,
-                "this lab was raised with %s: run `labctl down` first, which removes its data"
+                "this lab was created with %s: run `labctl down` first, which removes its data"
                         .formatted(how));
     }
 
@@ -262,7 +278,9 @@ public final class LabOptions {
         return new LiveLab(lab, folder, opened, session.surroundings());
     }
 
-    /** The folder of the lab, raised or not. */
+    /**
+ * The lab's state folder, whether or not the lab exists.
+ */
     public LabFolder folder() {
         return place().folder();
     }

@@ -14,14 +14,14 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
 
 /**
- * Where the lab is that a command line means: its file, which need not be there, and beside it what
- * was raised.
- *
- * @param isNamed whether the user has named this very file
+ * The location of a command's lab: its file, which need not exist, and the state folder beside it.
+ * @param isNamed whether the user specified this exact file
  */
 record LabPlace(Path file, boolean isNamed, Optional<Seat> seat) {
 
-    /** The one of this file or folder, else what this run of labctl finds. */
+    /**
+ * The location of the given file or folder, or else the session's default.
+ */
     static LabPlace of(@Nullable Path named, Session session) {
         if (named == null) {
             return new LabPlace(session.labFile(), false, session.seat());
@@ -40,8 +40,8 @@ record LabPlace(Path file, boolean isNamed, Optional<Seat> seat) {
     }
 
     /**
-     * What `vagrant up` has made of this lab. The Vagrantfile reads lab.yaml and knows no seats.
-     */
+ * The machines from `vagrant up`. The Vagrantfile reads lab.yaml and does not support seats.
+ */
     Optional<VagrantFolder> machines() {
         return Optional.of(new VagrantFolder(file.toAbsolutePath().resolveSibling("")))
                 .filter(it -> seat.isEmpty() && file.endsWith(LabFile.NAME) && it.hasLab());
@@ -56,10 +56,9 @@ record LabPlace(Path file, boolean isNamed, Optional<Seat> seat) {
     }
 
     /**
-     * The lab as the file has it; the usual one where there is no file and none was named.
-     *
-     * @throws LabFailure when it cannot be read, or when it has another name than it should
-     */
+ * The lab from the file, or the default lab if no file exists and none was specified.
+ * @throws LabFailure if the file is unreadable or misnamed
+ */
     Lab lab() {
         if (isNamed || hasFile()) {
             return LabFile.read(file);

@@ -7,10 +7,14 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.look.Look;
 
-/** From names on the command line to nodes of a lab. */
+/**
+ * A resolver of command-line names to the nodes of a lab.
+ */
 public final class Nodes {
 
-    /** Stands for whichever node leads now. */
+    /**
+ * The name that selects the current leader.
+ */
     public static final String LEADER = "leader";
 
     private Nodes() {}
@@ -40,7 +44,7 @@ public final class Nodes {
                         () ->
                                 new LabFailure(
                                         LabFailure.Kind.UNHEALTHY,
-                                        "no node leads now: `labctl up` starts what is down"))
+                                        "there is no leader: `labctl up` starts the nodes that are down"))
                 .node();
     }
 }

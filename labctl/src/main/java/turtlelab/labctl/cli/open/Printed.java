@@ -22,7 +22,9 @@ import turtlelab.labctl.render.Sizes;
 import turtlelab.labctl.render.Table;
 import turtlelab.labctl.render.Terminal;
 
-/** A look at the lab as text: a table for people, JSON for programs. */
+/**
+ * A formatter of a lab's status, as a table or as JSON.
+ */
 public final class Printed {
 
     private static final Map<String, Colours.Colour> MEANING =
@@ -37,7 +39,7 @@ public final class Printed {
 
     private static final String ROOM =
             """
-            The database is full, so nobody can write. Forget old revisions, then end the alarm:
+            The database is full, so writes fail. Compact old revisions, then disarm the alarm:
               labctl ctl compaction %d
               labctl ctl defrag
               labctl ctl alarm disarm
@@ -56,7 +58,9 @@ public final class Printed {
         return Stream.concat(painted.stream(), remarks(look)).toList();
     }
 
-    /** A line with what the lab is set to; nothing where everything is as it is by default. */
+    /**
+ * A line with the lab's settings; empty if all are defaults.
+ */
     public static String settings(LiveLab lab, Look look) {
         var words =
                 lab.driver() instanceof MachineDriver
@@ -65,7 +69,9 @@ public final class Printed {
         return words.isEmpty() ? "" : "settings: %s%n".formatted(words);
     }
 
-    /** The way out of a full database, if there is one. */
+    /**
+ * Recovery instructions if the database is full; otherwise empty.
+ */
     public static String room(Look look) {
         return look.reports().stream()
                 .filter(NodeReport::isFull)
@@ -75,7 +81,9 @@ public final class Printed {
                 .orElse("");
     }
 
-    /** A table has no room to say what is to be done. */
+    /**
+ * The fixes for nodes that need attention, which do not fit into the table.
+ */
     private static Stream<String> remarks(Look look) {
         return look.reports().stream()
                 .filter(NodeReport::needsAHand)

@@ -12,7 +12,9 @@ import turtlelab.labctl.fault.kind.Kind;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 
-/** Faults as text: a line for people, JSON for programs. */
+/**
+ * A formatter of faults, as lines of text or as JSON.
+ */
 public final class PrintedFaults {
     private PrintedFaults() {}
 
@@ -24,15 +26,16 @@ public final class PrintedFaults {
                         fault.kind() == Kind.RESTART ? "at once" : fault.left(now));
     }
 
-    /** A line for each that is in force, and one where the warden is missed. */
+    /**
+ * A line for each active fault, and a warning if the fault daemon is not running.
+ */
     public static List<String> lines(LiveLab lab) {
         var faults =
                 new Faults(lab, Progress.silent())
                         .inForce().stream().map(it -> line(it, Book.now()));
         var missed =
                 Stream.of(
-                                "The lab's warden, which relays its links, has ended: `labctl up`"
-                                        + " starts it.")
+                                "The lab's fault daemon, which relays its links, has exited: `labctl up` starts it.")
                         .filter(_ -> lab.lodge().isDeserted());
         return Stream.concat(faults, missed).toList();
     }

@@ -19,10 +19,9 @@ import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.render.Terminal;
 
 /**
- * One run of labctl: whom it talks to and what it was given.
- *
- * @param folder where labctl was called
- * @param drivers how a driver is made by its name
+ * The context of one run of labctl: its streams, environment and dependencies.
+ * @param folder the working directory
+ * @param drivers the factory of drivers by name
  */
 public record Session(
         Streams streams,
@@ -48,7 +47,9 @@ public record Session(
         return new Session(streams, terminal, others, folder, drivers, surroundings, roster);
     }
 
-    /** The same run, speaking through other streams. */
+    /**
+ * The same run with other streams.
+ */
     public Session with(Streams others, Terminal behind) {
         return new Session(others, behind, environment, folder, drivers, surroundings, roster);
     }
@@ -74,10 +75,8 @@ public record Session(
     }
 
     /**
-     * The lab's file where none is named: the nearest above, or the place for one beside a lab that
-     * was raised without; else the one of the project. Where there is none of these a lab begins
-     * here, whether somebody writes the file or not.
-     */
+ * The default lab file: in the nearest folder, here or above, that has one or an existing lab; otherwise the project's; otherwise in the working directory. The file need not exist.
+ */
     public Path labFile() {
         for (var above = folder; above != null; above = above.getParent()) {
             var file = above.resolve(LabFile.NAME);
@@ -85,40 +84,44 @@ public record Session(
                 return file;
             }
         }
-        // A class shares the checkout, and may not write to it.
+        // Learners share the checkout, and may not write to it.
         var project = surroundings.programs().project().filter(_ -> seat().isEmpty());
         return project.orElse(folder).resolve(LabFile.NAME);
     }
 
-    /** Throws for a verb that measures, while the lab of this folder is slowed. */
+    /**
+ * Rejects a measuring command while this folder's lab is slowed down.
+ */
     public void requireFullSpeed() {
         new Lodge(LabFolder.beside(labFile(), seat())).requireFullSpeed("nothing is measured");
     }
 
     /**
-     * Tells the user how far each node has got.
-     *
-     * @param ifBrokenOff what they read when they end it by Ctrl-C
-     */
+ * A display of each node's progress.
+ * @param ifBrokenOff the hint to print on Ctrl-C
+ */
     public Progress progress(String ifBrokenOff) {
         var progress = terminal.progress(streams);
         return new Breakable(
                 progress,
-                CtrlC.endsAtOnce(() -> progress.note("labctl: broken off. " + ifBrokenOff)));
+                CtrlC.endsAtOnce(() -> progress.note("labctl: interrupted. " + ifBrokenOff)));
     }
 
-    /** Makes drivers. */
+    /**
+ * A factory of drivers.
+ */
     public interface DriverSource {
 
         /**
-         * The driver of this name, keeping its things in this folder.
-         *
-         * @throws turtlelab.drivers.exec.LabFailure when there is none of this name
-         */
+ * Opens the named driver, with its state in this folder.
+ * @throws turtlelab.drivers.exec.LabFailure if there is no such driver
+ */
         Driver open(String name, Path state);
     }
 
-    /** Implemented by the root command: verbs find their session through it. */
+    /**
+ * Implemented by the root command, from which subcommands get their session.
+ */
     public interface Source {
         Session session();
     }

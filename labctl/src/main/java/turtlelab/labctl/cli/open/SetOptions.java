@@ -14,7 +14,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.setting.Settings;
 import turtlelab.labctl.setting.Unpassed;
 
-/** What nodes are set to by the command line, over what the lab's file says. */
+/**
+ * The {@code --set} option, which overrides the node settings of the lab's file.
+ */
 public final class SetOptions {
 
     @Option(
@@ -27,10 +29,9 @@ public final class SetOptions {
     private List<String> given = List.of();
 
     /**
-     * The lab to raise, as the command line wants it.
-     *
-     * @throws LabFailure when something cannot be set, or the lab stands already and otherwise
-     */
+ * The lab to create, with these settings applied.
+ * @throws LabFailure if a setting is invalid, or the lab exists with different settings
+ */
     public LiveLab toRaise(LiveLab lab) {
         var wanted = tuned(lab.lab(), lab.lab().nodes());
         if (variables(wanted).equals(variables(lab.lab()))) {
@@ -39,29 +40,28 @@ public final class SetOptions {
         if (lab.folder().raised().isPresent()) {
             throw new LabFailure(
                     LabFailure.Kind.REFUSED,
-                    ("this lab stands, and is set otherwise: `labctl restart %s` changes that and"
-                                    + " keeps its data")
+                    ("this lab exists with other settings: `labctl restart %s` changes them and keeps its data")
                             .formatted(words()));
         }
         return lab.meant(wanted);
     }
 
     /**
-     * Sets a lab that stands, for the next start of its nodes. What is for all is for these alone,
-     * where they are not all.
-     *
-     * @throws LabFailure when something cannot be set
-     */
+ * Changes an existing lab's settings for the next start. A setting without a node name applies only to the given nodes.
+ * @throws LabFailure if a setting is invalid
+ */
     public void tune(LiveLab lab, List<NodeSpec> nodes) {
         if (!given.isEmpty()) {
             lab.tune(tuned(lab.lab(), nodes).settings());
         }
     }
 
-    /** What does not come to pass though somebody seems to want it. */
+    /**
+ * Warnings about settings and environment variables that have no effect.
+ */
     public static List<String> remarks(Lab lab, Map<String, String> environment) {
         var unpassed = Unpassed.told(environment, lab.settings()).stream();
-        var idle = lab.settings().idleOnTurtled().map("turtled does nothing by %s"::formatted);
+        var idle = lab.settings().idleOnTurtled().map("turtled ignores %s"::formatted);
         return Stream.concat(unpassed, lab.engine() == Engine.TURTLED ? idle : Stream.of())
                 .toList();
     }

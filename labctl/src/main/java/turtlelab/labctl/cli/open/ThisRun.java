@@ -6,7 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 
-/** This run of labctl, for verbs that are about no lab. */
+/**
+ * A mixin that provides the session and its output to commands that need no lab.
+ */
 @Command
 public final class ThisRun {
 
@@ -20,17 +22,23 @@ public final class ThisRun {
         return ((Session.Source) verb.root().userObject()).session();
     }
 
-    /** Prints one line of the result. */
+    /**
+ * Prints a line of the result to stdout.
+ */
     public void print(String line) {
         session().streams().out().println(line);
     }
 
-    /** Tells one line beside the result. */
+    /**
+ * Prints a line to stderr.
+ */
     public void tell(String line) {
         session().streams().err().println(line);
     }
 
-    /** Stays until the thread is interrupted or the program is ended, as servers do. */
+    /**
+ * Blocks until the thread is interrupted or the process exits; for servers.
+ */
     public void stay() throws InterruptedException {
         new CountDownLatch(1).await();
     }

@@ -6,13 +6,15 @@ import picocli.CommandLine.Option;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.labctl.lab.LiveLab;
 
-/** How long a verb may take. */
+/**
+ * The {@code --timeout} option of a command.
+ */
 public final class Within {
 
     @Option(
             names = "--timeout",
             paramLabel = "SECONDS",
-            description = "Give up after so many seconds (default: 60; on machines 240).")
+            description = "Give up after this many seconds (default: 60; on machines 240).")
     private Optional<Integer> seconds = Optional.empty();
 
     public Duration limit(LiveLab lab) {

@@ -1,4 +1,6 @@
-/** What every verb begins with: which lab, on which driver, told to whom. */
+/**
+ * Support for all commands: the session, lab selection, shared options and output.
+ */
 @NullMarked
 package turtlelab.labctl.cli.open;
 

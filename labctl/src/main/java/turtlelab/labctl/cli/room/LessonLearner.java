@@ -11,7 +11,9 @@ import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.lesson.Desk;
 
-/** The learner of this lab, as far as a room gets to know them. */
+/**
+ * An adapter that exposes this lab's lesson progress to a room.
+ */
 final class LessonLearner implements Learner {
     private static final int MOST_NOTICES = 3;
 
@@ -43,7 +45,9 @@ final class LessonLearner implements Learner {
                 version);
     }
 
-    /** Below the latest ones that were not read yet. */
+    /**
+ * Appends the message to the latest unread ones.
+ */
     @Override
     public synchronized void tell(String line) {
         var lines = new ArrayList<String>();

@@ -8,11 +8,15 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.cli.open.Session;
 import turtlelab.labctl.lesson.Library;
 
-/** The teacher's own lessons, by which a roll judges who is stuck. */
+/**
+ * A reader of the teacher's lessons, which the roster uses to decide who is stuck.
+ */
 final class Lessons {
     private Lessons() {}
 
-    /** The time and the steps of each, by its name. */
+    /**
+ * The duration and step count of each lesson, by name.
+ */
     static Map<String, Plan> plans(Session session) {
         var plans = new HashMap<String, Plan>();
         try {

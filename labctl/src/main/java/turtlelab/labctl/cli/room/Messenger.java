@@ -24,8 +24,7 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.background.OwnJava;
 
 /**
- * The process that keeps a learner's seat up to date. Its files lie in {@code .lab-room}, beside
- * the lab's own folder, since a seat outlives {@code down}.
+ * The background process that keeps a learner's seat up to date. Its files are in {@code .lab-room}, beside the lab's own folder, since a seat outlives {@code down}.
  */
 public final class Messenger {
     private static final String MAIN = "turtlelab.labctl.cli.Labctl";
@@ -41,11 +40,9 @@ public final class Messenger {
     }
 
     /**
-     * Follows a verb that has ended. {@code down} leaves nothing running, so the messenger ends;
-     * the next lab or lesson wakes it. A room is never the reason why such a verb fails.
-     *
-     * @param isTyped by the user; the {@code down} with which a lesson begins ends nothing
-     */
+ * A hook that runs after a command. {@code down} must leave nothing running, so it stops the agent; the next lab or lesson restarts it. A room error never fails the command.
+ * @param isTyped whether the user ran the command; a lesson's own {@code down} stops nothing
+ */
     public static void after(String verb, boolean isTyped, LabOptions options) {
         if (!HEEDED.contains(verb) || (verb.equals("down") && !isTyped)) {
             return;
@@ -83,7 +80,9 @@ public final class Messenger {
         return new SeatFolder(path.resolve("seat"));
     }
 
-    /** Starts the process where there is a seat and it does not run. */
+    /**
+ * Starts the process if there is a seat and it is not running.
+ */
     void wake() {
         var membership = seat().membership();
         if (membership.isEmpty()) {
@@ -103,7 +102,9 @@ public final class Messenger {
         return process().process().isPresent();
     }
 
-    /** Ends the process, unless it is this one, which is about to end by itself. */
+    /**
+ * Kills the process, unless it is the current one, which is about to exit.
+ */
     void end() {
         process()
                 .process()
@@ -121,7 +122,9 @@ public final class Messenger {
         }
     }
 
-    /** Ends the process, and leaves no trace of the seat. */
+    /**
+ * Stops the process, and deletes the seat's files.
+ */
     void forget() {
         end();
         Tree.remove(seat().path());

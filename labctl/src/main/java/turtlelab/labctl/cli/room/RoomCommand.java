@@ -15,9 +15,8 @@ import turtlelab.labctl.lesson.Desk;
         name = "room",
         header = "Let a teacher see who is at which lesson, and who is stuck.",
         description =
-                "Without a verb: whether you are in a room, and what you share. Learners use join,"
-                        + " help and leave; the teacher uses the others.",
-        synopsisSubcommandLabel = "[VERB]",
+                "Without a subcommand it shows whether you are in a room, and what you share. Learners use join, help and leave; the teacher uses the others.",
+        synopsisSubcommandLabel = "[COMMAND]",
         subcommands = {
             RoomJoinCommand.class,
             RoomHelpCommand.class,
@@ -36,7 +35,7 @@ import turtlelab.labctl.lesson.Desk;
             "  labctl room"
         })
 public final class RoomCommand extends RoomVerb {
-    @Option(names = "--json", description = "The same for programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override

@@ -11,8 +11,8 @@ import turtlelab.labctl.cli.open.Given;
 /** {@code labctl room dismiss}. */
 @Command(
         name = "dismiss",
-        header = "End one seat of your room, or all of them.",
-        description = "They share no more, and their labs go on. Their rows stay, for the CSV.",
+        header = "Dismiss one seat of your room, or all of them.",
+        description = "They stop sharing, and their labs keep running. Their rows are kept for the CSV.",
         footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
 final class RoomDismissCommand extends RoomVerb {
     @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")
@@ -21,13 +21,13 @@ final class RoomDismissCommand extends RoomVerb {
     @Option(names = "--all", description = "Everybody: the class is over.")
     private boolean all;
 
-    @Option(names = "--reason", paramLabel = "TEXT", description = "What they are told.")
+    @Option(names = "--reason", paramLabel = "TEXT", description = "The reason shown to the learners.")
     private String reason = "";
 
     @Override
     void run() {
         if (all == (seat != null)) {
-            throw Given.wrong("name one seat, or say --all");
+            throw Given.wrong("name one seat, or pass --all");
         }
         int meant = seat == null ? Roll.EVERYBODY : oneSeat("seat", seat);
         print("Dismissed " + seats(give(new Order.Dismiss(meant, reason)).seats()) + ".");

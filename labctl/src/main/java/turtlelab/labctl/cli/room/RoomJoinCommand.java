@@ -18,9 +18,7 @@ import turtlelab.join.base.Reason;
         name = "join",
         header = "Take a seat in a teacher's room, and share your lesson and step.",
         description =
-                "Goes on in the background until `labctl room leave`, for 12 hours at most. It"
-                        + " opens no port, and your lab does not depend on the room. Join again to"
-                        + " change your name or what you allow; you keep your seat.",
+                "Runs in the background until `labctl room leave`, for 12 hours at most. It opens no port, and your lab does not depend on the room. Join again to change your name or what you allow; you keep your seat.",
         footer = {
             "%nExamples:",
             "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",
@@ -37,12 +35,12 @@ final class RoomJoinCommand extends RoomVerb {
             description = "From the teacher's screen.")
     private String code = "";
 
-    @Option(names = "--name", paramLabel = "NAME", description = "What the teacher sees of you.")
+    @Option(names = "--name", paramLabel = "NAME", description = "The name that the teacher sees.")
     private String name = "";
 
     @Option(
             names = "--teacher-may-reset",
-            description = "Let the teacher begin your lesson anew, without asking you.")
+            description = "Let the teacher reset your lesson without asking you.")
     private boolean mayReset;
 
     @Option(names = "--show", description = "Print each message instead of sending it.")
@@ -95,7 +93,7 @@ final class RoomJoinCommand extends RoomVerb {
         line.tell(join);
         line.tell(new LessonLearner(options).at());
         line.tell(new Message.Listen(0));
-        line.tell(new Message.Help(true, "only what you type behind `labctl room help`"));
+        line.tell(new Message.Help(true, "only what you type after `labctl room help`"));
         line.tell(new Message.Leave(""));
         tell("Nothing was sent. There are no other messages; `at` goes out every 5 s.");
     }

@@ -8,8 +8,8 @@ import turtlelab.classroom.room.message.Message;
 /** {@code labctl room leave}. */
 @Command(
         name = "leave",
-        header = "Give up your seat, and share nothing any more.",
-        description = "Works also when the room is gone. Your lab and lesson go on.",
+        header = "Give up your seat, and stop sharing.",
+        description = "Also works when the room is gone. Your lab and lesson are not affected.",
         footer = {"%nExample:", "  labctl room leave"})
 final class RoomLeaveCommand extends RoomVerb {
     @Parameters(arity = "0..*", paramLabel = "REASON", description = "For the teacher.")
@@ -25,7 +25,7 @@ final class RoomLeaveCommand extends RoomVerb {
             return;
         }
         if (!membership.get().leave(leave, time())) {
-            tell("The room was not told; it shows your seat as away.");
+            tell("The room could not be notified; it shows your seat as away.");
         }
         print("You have left the room, and share nothing.");
     }

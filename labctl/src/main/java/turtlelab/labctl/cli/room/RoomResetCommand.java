@@ -7,7 +7,7 @@ import turtlelab.classroom.room.teacher.Order;
 /** {@code labctl room reset}. */
 @Command(
         name = "reset",
-        header = "Ask one seat of your room to begin its lesson anew.",
+        header = "Ask one seat of your room to restart its lesson.",
         description = "It is done without asking only where the learner has allowed that.",
         footer = {"%nExample:", "  labctl room reset 3"})
 final class RoomResetCommand extends RoomVerb {

@@ -21,8 +21,7 @@ import turtlelab.labctl.cli.view.Browser;
         name = "serve",
         header = "Open a room, and see on a page who is at which lesson.",
         description =
-                "Runs until Ctrl-C, or until nobody has called for an hour. Seats and code outlive"
-                        + " a restart, in .lab-room/room.jsonl, for 24 hours.",
+                "Runs until Ctrl-C, or until it has been idle for an hour. Seats and the join code survive a restart, in .lab-room/room.jsonl, for 24 hours.",
         footer = {
             "%nExamples:",
             "  labctl room serve --listen 192.168.1.20",
@@ -32,13 +31,13 @@ final class RoomServeCommand extends RoomVerb {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "This machine's in the local network; else only this machine can join.")
+            description = "This machine's LAN address; without it only this machine can join.")
     private @Nullable String listen;
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Else " + RoomAddress.USUAL_PORT + "; 0 takes a free one.")
+            description = "Default: " + RoomAddress.USUAL_PORT + "; 0 takes a free one.")
     private @Nullable Integer port;
 
     @Option(names = "--forget", description = "Remove what is stored, and store nothing.")
@@ -54,7 +53,7 @@ final class RoomServeCommand extends RoomVerb {
         var store = forget ? Store.none() : room().store();
         var plans = Lessons.plans(options.session());
         var roll = new Roll(store, plans, InstantSource.system(), new SecureRandom());
-        try (var _ = CtrlC.interruptsThisThread(() -> tell("The room closes. All labs go on."));
+        try (var _ = CtrlC.interruptsThisThread(() -> tell("Closing the room. All labs keep running."));
                 var _ = (Tidying) messenger()::tidy;
                 var server = open(where, roll);
                 var browser = new Browser(options.session())) {
@@ -66,7 +65,7 @@ final class RoomServeCommand extends RoomVerb {
                 tell("The page opens in your browser.");
             }
             server.stayWhileUsed(this::tell);
-            tell("Nobody has called for an hour: the room closes.");
+            tell("No requests for an hour: closing the room.");
         }
     }
 
@@ -110,8 +109,8 @@ final class RoomServeCommand extends RoomVerb {
         if (server.address().host().isLoopbackAddress()) {
             tell("Only this machine can join. For others use --listen ADDRESS" + choice() + ".");
         } else {
-            tell("All travels in the clear: somebody in this network can read names, lessons and");
-            tell("messages, and speak in a seat's name. Open your page on this machine only.");
+            tell("Traffic is not encrypted: anyone on this network can read names, lessons and");
+            tell("messages, and impersonate a seat. Open your page on this machine only.");
         }
         if (!roll.rows().isEmpty()) {
             tell("The room remembers " + seats(roll.rows().size()) + "; --forget begins anew.");

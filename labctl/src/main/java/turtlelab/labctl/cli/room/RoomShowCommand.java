@@ -24,10 +24,10 @@ import turtlelab.labctl.render.Table;
         description = "Works also for 24 hours after the room has closed.",
         footer = {"%nExamples:", "  labctl room show", "  labctl room show --csv >class.csv"})
 final class RoomShowCommand extends RoomVerb {
-    @Option(names = "--csv", description = "For a spreadsheet.")
+    @Option(names = "--csv", description = "Print CSV.")
     private boolean csv;
 
-    @Option(names = "--json", description = "For programs.")
+    @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
@@ -84,7 +84,9 @@ final class RoomShowCommand extends RoomVerb {
         return Stream.concat(who, where).toArray(String[]::new);
     }
 
-    /** What is too long for a cell. */
+    /**
+ * Details that are too long for a table cell.
+ */
     private static Stream<String> remarks(Row row) {
         var hand = "hand up for " + Row.length(row.handSeconds());
         var asks = row.question().isEmpty() ? hand : hand + ": " + row.question();

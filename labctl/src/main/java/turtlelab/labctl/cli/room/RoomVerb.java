@@ -12,7 +12,9 @@ import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.Given;
 import turtlelab.labctl.cli.open.LabOptions;
 
-/** What the verbs of a room have in common: their folder, and how the room's no is told. */
+/**
+ * The base class of the room commands: finds their folder, and maps rejections to errors.
+ */
 abstract class RoomVerb implements Callable<Integer> {
     @Mixin final LabOptions options = new LabOptions();
 
@@ -49,7 +51,9 @@ abstract class RoomVerb implements Callable<Integer> {
         return messenger().room();
     }
 
-    /** Gives the teacher's order to the room that is open here. */
+    /**
+ * Sends the teacher's command to the room that is open here.
+ */
     final Order.Done give(Order order) {
         return room().give(order, Order.Done.class).orElseThrow(this::closed);
     }
@@ -61,7 +65,9 @@ abstract class RoomVerb implements Callable<Integer> {
                         .formatted(options.folder().path().getParent()));
     }
 
-    /** The number of one seat; 0 would be all of them. */
+    /**
+ * Validates a single seat number; 0 would select all seats.
+ */
     static int oneSeat(String flag, int number) {
         Given.atLeast(1, flag, number);
         return number;

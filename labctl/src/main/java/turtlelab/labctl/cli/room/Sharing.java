@@ -8,7 +8,9 @@ import java.util.List;
 import turtlelab.classroom.room.learner.Membership;
 import turtlelab.classroom.room.message.Words;
 
-/** What a learner is told about being in a room. */
+/**
+ * The messages that tell a learner what is shared with a room.
+ */
 final class Sharing {
     private Sharing() {}
 

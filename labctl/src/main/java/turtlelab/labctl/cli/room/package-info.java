@@ -1,4 +1,6 @@
-/** The verb {@code room}. */
+/**
+ * The subcommands of {@code labctl room}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.room;
 

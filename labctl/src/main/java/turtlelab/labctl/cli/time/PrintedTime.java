@@ -11,9 +11,8 @@ import turtlelab.labctl.relay.Passing;
 import turtlelab.labctl.render.Table;
 
 /**
- * The time of a lab as text: lines for people, JSON for programs.
- *
- * @param happened by a step, in sentences; empty when none was taken
+ * A formatter of a lab's time mode and held messages, as text or as JSON.
+ * @param happened descriptions of what a step did; empty if no step was taken
  */
 record PrintedTime(LiveLab lab, Pace pace, List<String> happened, List<Passing> held) {
 
@@ -30,7 +29,7 @@ record PrintedTime(LiveLab lab, Pace pace, List<String> happened, List<Passing> 
         if (pace == Pace.HAND) {
             lines.addAll(
                     held.isEmpty()
-                            ? List.of("No message is held: `labctl time next` lets time go on.")
+                            ? List.of("No message is held: `labctl time next` advances time.")
                             : table(width));
         }
         return lines;

@@ -18,29 +18,28 @@ import turtlelab.labctl.motion.Timekeeper;
 /** {@code labctl time}. */
 @Command(
         name = "time",
-        header = "Slow the time of all turtles, or move it by hand.",
+        header = "Slow down time on all nodes, or step it manually.",
         description = {
-            "Without a word it shows how time runs, and the messages that are held. It needs"
-                    + " turtled, on the driver local or netns.",
+            "Without an argument it shows the current speed and the held messages. It needs turtled, on the driver local or netns.",
             "",
-            "  full         full speed",
-            "  tenth        a tenth of it; messages walk",
-            "  hundredth    a hundredth",
-            "  hand         time stands and messages are held, for ten minutes",
-            "               after the last step",
-            "  next         on to the next event",
-            "  go [NUMBER]  let a held message go, else the oldest",
-            "  lose NUMBER  lose a held message"
+            "  normal            normal speed",
+            "  0.1x              a tenth of it; messages are delayed",
+            "  0.01x             a hundredth",
+            "  manual            pause time and hold messages, until ten",
+            "                    minutes after the last step",
+            "  next              advance to the next event",
+            "  deliver [NUMBER]  deliver a held message (default: the oldest)",
+            "  drop NUMBER       drop a held message"
         },
         footer = {
             "%nExamples:",
-            "  labctl time tenth && labctl kill leader",
-            "  labctl time hand && labctl time next && labctl time go",
-            "  labctl time full"
+            "  labctl time 0.1x && labctl kill leader",
+            "  labctl time manual && labctl time next && labctl time deliver",
+            "  labctl time normal"
         })
 public final class TimeCommand implements Callable<Integer> {
 
-    private static final String WORDS = "full, tenth, hundredth, hand, next, go or lose";
+    private static final String WORDS = "normal, 0.1x, 0.01x, manual, next, deliver or drop";
     private static final String LISTED = "`labctl time` lists them";
 
     @Mixin private final LabOptions options = new LabOptions();
@@ -48,10 +47,10 @@ public final class TimeCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "WORD", description = WORDS + ".")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = WORDS + ".")
     private @Nullable String word;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "NUMBER", description = "Of a message.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "NUMBER", description = "The number of a held message.")
     private @Nullable String number;
 
     private interface Step {
@@ -83,7 +82,7 @@ public final class TimeCommand implements Callable<Integer> {
             return keeper -> keeper.go(which);
         }
         if (word.equals("drop") || word.equals("lose")) {
-            long which = number().orElseThrow(() -> Given.wrong("lose which message? " + LISTED));
+            long which = number().orElseThrow(() -> Given.wrong("drop which message? " + LISTED));
             return keeper -> keeper.lose(which);
         }
         Step step = word.equals("next") ? Timekeeper::next : setting(word);
@@ -107,7 +106,7 @@ public final class TimeCommand implements Callable<Integer> {
 
     private Optional<Long> number() {
         if (number != null && !number.matches("[0-9]{1,18}")) {
-            throw Given.wrong("%s is no number of a message: %s".formatted(number, LISTED));
+            throw Given.wrong("%s is not a message number: %s".formatted(number, LISTED));
         }
         return Optional.ofNullable(number).map(Long::valueOf);
     }

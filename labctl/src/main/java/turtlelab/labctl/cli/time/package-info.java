@@ -1,4 +1,6 @@
-/** The verb {@code time}. */
+/**
+ * The command {@code labctl time}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.time;
 

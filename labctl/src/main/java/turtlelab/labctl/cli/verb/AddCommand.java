@@ -20,10 +20,7 @@ import turtlelab.labctl.lab.action.Add;
         name = "add",
         header = "Grow the cluster by one node: member add, create, start.",
         description =
-                "The node takes the addresses after those of the last one. It comes as a learner"
-                    + " and gets its vote when it has caught up, so nobody waits for it; if it does"
-                    + " not come in time it is removed again. Refuses while the cluster is not"
-                    + " healthy. `labctl compare add` shows what --voter does to a cluster of one.",
+                "The node takes the addresses after those of the last one. It joins as a learner and is promoted when it has caught up, so writes never wait for it; if it does not start in time it is removed again. Refuses while the cluster is not healthy. `labctl compare add` shows what --voter does to a cluster of one.",
         footer = {"%nExamples:", "  labctl add", "  labctl add turtle4 --voter"})
 public final class AddCommand implements Callable<Integer> {
 
@@ -35,13 +32,13 @@ public final class AddCommand implements Callable<Integer> {
 
     @Option(
             names = "--voter",
-            description = "With a vote at once: it counts in the quorum before it runs.")
+            description = "Add it as a voter: it counts toward the quorum before it runs.")
     private boolean voter;
 
     @Parameters(
             arity = "0..1",
             paramLabel = "NAME",
-            description = "Of the new node; the next free one when none is given.")
+            description = "The new node's name (default: the next free one).")
     private String name = "";
 
     @Override
@@ -58,7 +55,9 @@ public final class AddCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    /** Goes on behind the last node, past names that are taken. */
+    /**
+ * The next name after the last node's that is not taken.
+ */
     private static String nextName(List<NodeSpec> nodes) {
         var counted = new ArrayList<>(nodes);
         var taken = nodes.stream().map(NodeSpec::name).toList();

@@ -21,7 +21,7 @@ import turtlelab.labctl.setting.Notation;
 @Command(
         name = "config",
         header = "Print the settings file of a node, or of all.",
-        description = "As it stands on the node; where the lab is not raised, as it would be.",
+        description = "Prints the file as it is on the node or, if the lab does not exist, as it would be.",
         footer = {
             "%nExamples:",
             "  labctl config",
@@ -36,7 +36,7 @@ public final class ConfigCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "NODE",
-            description = "Whose settings; all when none is named.")
+            description = "The nodes to show (default: all).")
     private List<String> names = List.of();
 
     @Option(

@@ -16,7 +16,7 @@ import turtlelab.labctl.lab.room.Finding;
 /** {@code labctl doctor}. */
 @Command(
         name = "doctor",
-        header = "Look for what keeps the lab from working, and say what cures it.",
+        header = "Diagnose what keeps the lab from working, and suggest fixes.",
         description =
                 "Checks Java, disk, memory, file limits, programs, ports, processes and what the"
                         + " driver needs; changes nothing. Exits with 7 when there is a problem.",
@@ -61,7 +61,7 @@ public final class DoctorCommand implements Callable<Integer> {
         for (var finding : findings) {
             out.println("%-8s %s".formatted(finding.level(), finding.what()));
             if (!finding.cure().isEmpty()) {
-                out.println("         cure: " + finding.cure());
+                out.println("         fix: " + finding.cure());
             }
         }
         out.println(problems == 0 ? "No problem found." : "Problems: " + problems);

@@ -17,13 +17,11 @@ import turtlelab.labctl.lab.action.Down;
         name = "down",
         header = "Take the lab down: stop every node, remove its data and logs.",
         description =
-                "Removes what labctl made and recorded, also in DNS, and nothing else; also what an"
-                        + " up that was broken off left behind. Nodes that do not end in time are"
-                        + " killed. Safe to repeat.",
+                "Removes only what labctl created and recorded, including DNS records and the remains of an interrupted `labctl up`. Nodes that do not exit in time are killed. Safe to repeat.",
         footer = {"%nExample:", "  labctl down"})
 public final class DownCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF = "What is left stays recorded: `labctl down` goes on.";
+    private static final String BROKEN_OFF = "What is left stays recorded: `labctl down` continues.";
     private static final String STILL_OPEN =
             "An incident is still open: `labctl incident finish --give-up` ends it.";
 
@@ -33,7 +31,7 @@ public final class DownCommand implements Callable<Integer> {
             names = "--timeout",
             paramLabel = "SECONDS",
             defaultValue = "10",
-            description = "Kill what has not ended after so many seconds (${DEFAULT-VALUE}).")
+            description = "Kill nodes that have not exited after this many seconds (${DEFAULT-VALUE}).")
     private int seconds;
 
     @Override
@@ -45,7 +43,7 @@ public final class DownCommand implements Callable<Integer> {
             options.session()
                     .streams()
                     .err()
-                    .println("No lab is raised: nothing to remove." + options.seats());
+                    .println("No lab exists: nothing to remove." + options.seats());
         }
         var incident = new Dossier(options.folder());
         if (incident.isOpen()) {

@@ -48,14 +48,18 @@ public final class ExecCommand implements Callable<Integer> {
         return lab.driver().shell(node).attach(command, options.session().streams());
     }
 
-    /** The dashes that may stand between the node and the command are nobody's word. */
+    /**
+ * Drops the optional {@code --} between the node and the command.
+ */
     private static List<String> withoutDashes(List<String> words) {
         return words.size() > 1 && words.getFirst().equals("--")
                 ? words.subList(1, words.size())
                 : words;
     }
 
-    /** As the nodes themselves reach each other. */
+    /**
+ * The client URLs as seen from the nodes.
+ */
     private static String clientUrls(LiveLab lab) {
         return lab.lab().nodes().stream()
                 .map(node -> lab.urls(node).client())

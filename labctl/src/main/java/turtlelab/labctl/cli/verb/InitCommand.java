@@ -28,8 +28,7 @@ import turtlelab.labctl.lab.NewLabFile;
         name = "init",
         header = "Write a lab.yaml here, with a comment for each thing to change.",
         description =
-                "A lab needs no file: without one `labctl up` raises three turtles. Leaves a"
-                        + " lab.yaml that is there as it is, and exits with 2.",
+                "A lab needs no file: without one `labctl up` creates three turtles. If a lab.yaml exists, it is left unchanged and the exit code is 2.",
         footer = {
             "%nExamples:",
             "  labctl init",
@@ -38,11 +37,11 @@ import turtlelab.labctl.lab.NewLabFile;
         })
 public final class InitCommand implements Callable<Integer> {
 
-    private static final String NOW = "%s is written: `labctl up` raises its lab.";
+    private static final String NOW = "%s is written: `labctl up` creates its lab.";
     private static final String MACHINES =
             "%s and a Vagrantfile are written: run `vagrant up`, then `labctl start`.";
     private static final String LATER =
-            "%s is written. It counts after `labctl down`: the lab here stays as it was raised.";
+            "%s is written. It takes effect after `labctl down`: the existing lab is unchanged.";
 
     @Mixin private final ThisRun run = new ThisRun();
     @Mixin private final NodeCount count = new NodeCount();
@@ -51,8 +50,7 @@ public final class InitCommand implements Callable<Integer> {
             names = "--driver",
             paramLabel = "NAME",
             description =
-                    "Where nodes live. For vagrant, the folder also gets a Vagrantfile and all that"
-                            + " the machines install.")
+                    "Where nodes run. For vagrant, the folder also gets a Vagrantfile and everything that the machines install.")
     private Optional<String> driver = Optional.empty();
 
     @Override

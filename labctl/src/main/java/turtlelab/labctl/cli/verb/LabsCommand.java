@@ -27,9 +27,7 @@ import turtlelab.labctl.render.Table;
         name = "labs",
         header = "List the labs on this machine: seat, user, health, folder.",
         description =
-                "Shows the labs of all users. Health is a question mark where nodes are not on"
-                    + " loopback addresses of their own, or want certificates; `labctl status` in"
-                    + " the lab's folder knows it.",
+                "Shows the labs of all users. Health is a question mark if nodes are not on their own loopback addresses, or require certificates; run `labctl status` in that lab's folder instead.",
         footer = {"%nExamples:", "  labctl labs", "  labctl labs --json"})
 public final class LabsCommand implements Callable<Integer> {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
@@ -48,7 +46,7 @@ public final class LabsCommand implements Callable<Integer> {
         if (json) {
             run.print(json(rows));
         } else if (rows.isEmpty()) {
-            run.tell("No lab is raised on this machine: `labctl up` raises one.");
+            run.tell("No lab exists on this machine: `labctl up` creates one.");
         } else {
             table(rows).lines(run.session().terminal().width()).forEach(run::print);
         }

@@ -29,7 +29,7 @@ public final class LogsCommand implements Callable<Integer> {
 
     @Option(
             names = {"-f", "--follow"},
-            description = "Go on as lines come, until Ctrl-C.")
+            description = "Keep printing new lines until Ctrl-C.")
     private boolean follow;
 
     @Option(
@@ -42,7 +42,7 @@ public final class LogsCommand implements Callable<Integer> {
     @Parameters(
             arity = "0..*",
             paramLabel = "NODE",
-            description = "Whose logs; all when none is named.")
+            description = "The nodes to show (default: all).")
     private List<String> names = List.of();
 
     @Override
@@ -73,9 +73,9 @@ public final class LogsCommand implements Callable<Integer> {
         var prefix = nodes.size() == 1 ? "" : node.name() + " | ";
         return line -> {
             var whole = prefix + line + System.lineSeparator();
-            out.writeBytes(whole.getBytes(out.charset())); // not labctl's own words
+            out.writeBytes(whole.getBytes(out.charset())); // bypasses labctl's name rewriting
             if (out.checkError()) {
-                throw new UncheckedIOException(new IOException("nobody reads on"));
+                throw new UncheckedIOException(new IOException("stdout is closed"));
             }
         };
     }

@@ -14,7 +14,9 @@ import turtlelab.labctl.cli.open.Within;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 
-/** A verb that starts or stops nodes, all or those it names, and tells how far each has got. */
+/**
+ * A base for commands that start or stop all or some nodes, and show each node's progress.
+ */
 abstract class NodesVerb implements Callable<Integer> {
 
     private final String ifBrokenOff;
@@ -29,10 +31,9 @@ abstract class NodesVerb implements Callable<Integer> {
     private List<String> names = List.of();
 
     /**
-     * A verb of a command line.
-     *
-     * @param ifBrokenOff what the user reads when they end it by Ctrl-C
-     */
+ * Creates the command.
+ * @param ifBrokenOff the hint to print on Ctrl-C
+ */
     NodesVerb(String ifBrokenOff) {
         this.ifBrokenOff = ifBrokenOff;
     }

@@ -13,12 +13,9 @@ import turtlelab.labctl.lab.action.Replace;
 /** {@code labctl replace}. */
 @Command(
         name = "replace",
-        header = "Give a member with wrong or lost data a new life: remove, wipe, add, start.",
+        header = "Replace a member with corrupt or lost data: remove, wipe, add, start.",
         description =
-                "For a member that `labctl status` calls corrupt, that has lost its disk or does"
-                        + " not start any more. Its data are wiped, and it takes them anew from the"
-                        + " others: first without a vote, until it has caught up. Refuses when that"
-                        + " could cost the quorum.",
+                "For a member that `labctl status` reports as corrupt, that has lost its disk or no longer starts. Its data is wiped, and it rejoins as a learner until it has caught up with the others. Refuses when that could cause quorum loss.",
         footer = {"%nExample:", "  labctl replace turtle3"})
 public final class ReplaceCommand implements Callable<Integer> {
 
@@ -33,7 +30,7 @@ public final class ReplaceCommand implements Callable<Integer> {
         var lab = options.raised();
         var session = options.session();
         var node = Nodes.named(lab, name);
-        var brokenOff = "`labctl replace %s` goes on.".formatted(node.name());
+        var brokenOff = "`labctl replace %s` continues.".formatted(node.name());
         try (var progress = session.progress(brokenOff)) {
             new Replace(lab, progress, within.limit(lab)).run(node);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));

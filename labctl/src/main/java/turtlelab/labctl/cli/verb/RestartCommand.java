@@ -15,10 +15,9 @@ import turtlelab.labctl.render.Progress;
 /** {@code labctl restart}. */
 @Command(
         name = "restart",
-        header = "Stop nodes in order, then start them again from their data.",
+        header = "Stop nodes gracefully, then start them again from their data.",
         description =
-                "Ends when they are healthy; the timeout counts for each half. What --set sets"
-                        + " stays with the lab: with all nodes, or with those that are named.",
+                "Returns when they are healthy; the timeout applies to stopping and starting separately. Settings from --set persist, for all nodes or for the named ones.",
         footer = {
             "%nExamples:",
             "  labctl restart",
@@ -36,7 +35,7 @@ public final class RestartCommand extends NodesVerb {
     @Override
     void act(LiveLab lab, List<NodeSpec> nodes, Progress progress, Duration limit)
             throws InterruptedException {
-        new Room(lab).checkIdle(nodes); // what could not start again is not stopped
+        new Room(lab).checkIdle(nodes); // never stop a node that could not start again
         set.tune(lab, nodes);
         SetOptions.remarks(lab.lab(), session().environment()).forEach(progress::note);
         new Stop(lab, progress, limit).run(nodes);

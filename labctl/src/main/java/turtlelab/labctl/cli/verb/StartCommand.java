@@ -15,21 +15,18 @@ import turtlelab.labctl.render.Progress;
         name = "start",
         header = "Start nodes, all at once, and wait until they are healthy.",
         description =
-                "Refuses while any node of the lab is not provisioned. Nodes that run already stay"
-                    + " as they are. Fails with the reason and the place of the logs when time is"
-                    + " up.",
+                "Refuses while any node of the lab is not provisioned. Running nodes are left alone. On timeout it fails with the reason and the location of the logs.",
         footer = {"%nExamples:", "  labctl start", "  labctl start turtle2 turtle3 --timeout 30"})
 public final class StartCommand extends NodesVerb {
 
     @Option(
             names = "--force-new-cluster",
             description =
-                    "When most members are lost for ever: the one node that is named goes on as a"
-                            + " cluster of its own, with its data. Counts for this start only.")
+                    "After permanent quorum loss: start the one named node as a single-member cluster, with its data. Applies to this start only.")
     private boolean alone;
 
     public StartCommand() {
-        super("What was started runs on: `labctl start` goes on, `labctl status` shows it.");
+        super("Started nodes keep running: `labctl start` continues, `labctl status` shows them.");
     }
 
     @Override

@@ -39,13 +39,13 @@ public final class StatusCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Option(names = "--watch", description = "Look again every second, until Ctrl-C.")
+    @Option(names = "--watch", description = "Refresh every second, until Ctrl-C.")
     private boolean watch;
 
     @Parameters(
             arity = "0..*",
             paramLabel = "NODE",
-            description = "Nodes to look at; all when none is named.")
+            description = "The nodes to show (default: all).")
     private List<String> names = List.of();
 
     @Override
@@ -77,9 +77,9 @@ public final class StatusCommand implements Callable<Integer> {
         PrintedFaults.lines(lab).forEach(out::println);
         var pace = lab.lodge().pace();
         if (pace != Pace.FULL) {
-            out.println(PaceWords.headline(pace) + " `labctl time full` ends that.");
+            out.println(PaceWords.headline(pace) + " `labctl time normal` ends that.");
         }
-        if (!new Dossier(lab.folder()).isAtHome()) { // there the learner finds the cure
+        if (!new Dossier(lab.folder()).isAtHome()) { // in an incident the learner finds the fix
             out.print(Printed.room(look));
         }
         out.flush();

@@ -11,13 +11,13 @@ import turtlelab.labctl.render.Progress;
 /** {@code labctl stop}. */
 @Command(
         name = "stop",
-        header = "Stop nodes in order (SIGTERM) and wait until they have ended.",
+        header = "Stop nodes gracefully (SIGTERM) and wait until they exit.",
         description = "Data and settings stay. Nodes that do not run are left alone.",
         footer = {"%nExamples:", "  labctl stop", "  labctl stop turtle2"})
 public final class StopCommand extends NodesVerb {
 
     public StopCommand() {
-        super("`labctl stop` goes on, `labctl status` shows how far it has got.");
+        super("`labctl stop` continues, `labctl status` shows the progress.");
     }
 
     @Override

@@ -29,15 +29,12 @@ import turtlelab.labctl.lab.look.Look;
 /** {@code labctl up}. */
 @Command(
         name = "up",
-        header = "Raise the lab: create, provision, start. Ends with a healthy cluster.",
+        header = "Create, provision and start the lab, and wait until it is healthy.",
         description =
-                "Makes what is missing and starts what does not run, so it is safe to repeat and"
-                    + " also heals a lab in which nodes were killed or stopped. No daemon starts"
-                    + " before all nodes are provisioned. Fails with the reason when the cluster is"
-                    + " not healthy in time.",
+                "Creates what is missing and starts what is not running, so it is safe to repeat and also heals a lab in which nodes were killed or stopped. No daemon starts before all nodes are provisioned. Fails with the reason when the cluster is not healthy in time.",
         footer = {
             "%nExamples:",
-            "  labctl up                          three turtles of our own",
+            "  labctl up                          three nodes running turtled",
             "  labctl up 5 --engine etcd          five nodes running the real etcd",
             "  labctl up --from backup.db         with the data of a snapshot",
             "  labctl up --set quota-backend-bytes=16M"
@@ -45,7 +42,7 @@ import turtlelab.labctl.lab.look.Look;
 public final class UpCommand implements Callable<Integer> {
 
     private static final String BROKEN_OFF =
-            "What was made is recorded: `labctl up` goes on, `labctl down` removes it.";
+            "Progress is recorded: `labctl up` continues, `labctl down` removes the lab.";
 
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final NodeCount count = new NodeCount();
@@ -57,16 +54,14 @@ public final class UpCommand implements Callable<Integer> {
 
     @Option(
             names = "--relay",
-            paramLabel = "WHAT",
+            paramLabel = "TRAFFIC",
             description =
-                    "What goes through the lab's relay, which faults on links need:"
-                        + " ${COMPLETION-CANDIDATES} (default: peers). Counts from a node's next"
-                        + " start.")
+                    "The traffic to route through the lab's relay, which network faults need: ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's next start.")
     private @Nullable Relayed relay;
 
     @Option(
             names = "--tls",
-            description = "Make certificates, and demand them on all ports: see `labctl certs`.")
+            description = "Create certificates, and require mutual TLS on all ports: see `labctl certs`.")
     private boolean tls;
 
     @Option(
@@ -138,7 +133,7 @@ public final class UpCommand implements Callable<Integer> {
     private static LabFailure leaderless() {
         return new LabFailure(
                 LabFailure.Kind.UNHEALTHY,
-                "all nodes run, but none says that it leads: try `labctl status`, `labctl doctor`");
+                "all nodes are running, but there is no leader: try `labctl status`, `labctl doctor`");
     }
 
     private static String welcome(LiveLab lab, Look look) {
@@ -167,8 +162,7 @@ public final class UpCommand implements Callable<Integer> {
                         Printed.settings(lab, look),
                         room,
                         lab.lab().tls()
-                                ? "All ports want a certificate of this lab: see `labctl certs"
-                                        + " show`."
+                                ? "All ports require a certificate of this lab: see `labctl certs show`."
                                 : "Plain HTTP, no passwords: an insecure lab, on purpose.",
                         lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),
                         firstWords(lab));

@@ -1,4 +1,6 @@
-/** The lab verbs: flags and help, one call each, no decisions. */
+/**
+ * The lab lifecycle commands. They declare flags and help, and delegate all decisions.
+ */
 @NullMarked
 package turtlelab.labctl.cli.verb;
 

@@ -10,8 +10,7 @@ import turtlelab.drivers.api.Tools;
 import turtlelab.labctl.cli.open.Session;
 
 /**
- * Opens a page in the user's browser. The address goes by way of a file that only they can read:
- * every user of a machine can see the words of a command, and so would see the token.
+ * An opener of pages in the user's browser. The URL is passed in a file that only the user can read, since command-line arguments, and so the token, are visible to all local users.
  */
 public final class Browser implements AutoCloseable {
     private static final String FORWARD =
@@ -25,7 +24,9 @@ public final class Browser implements AutoCloseable {
         this.session = session;
     }
 
-    /** Returns whether there was anybody to ask. */
+    /**
+ * Returns whether a browser was launched.
+ */
     public boolean open(URI page) {
         var opener = opener();
         if (opener.isEmpty() || !session.terminal().live()) {

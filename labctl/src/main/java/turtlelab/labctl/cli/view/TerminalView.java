@@ -23,8 +23,7 @@ import turtlelab.labctl.render.Table;
 import turtlelab.labctl.render.Terminal;
 
 /**
- * The picture without a browser: a table that is redrawn in place, or a line for each event where
- * the output is no terminal.
+ * A live view for the terminal: a table that is redrawn in place, or one line per event if the output is not a terminal.
  */
 final class TerminalView {
     private static final int LATEST = 8;
@@ -44,7 +43,9 @@ final class TerminalView {
         this.json = json;
     }
 
-    /** Until the vigil is over, or nobody takes the output. */
+    /**
+ * Runs until the view session is over, or stdout is closed.
+ */
     void show(Vigil vigil) throws InterruptedException {
         var out = session.streams().out();
         for (long last = 0; !vigil.isOver() && !out.checkError(); ) {
@@ -80,7 +81,9 @@ final class TerminalView {
                 .collect(Collectors.joining("", HOME, CLEAR_BELOW));
     }
 
-    /** With no table to look at, the sentence on the whole is a line, too. */
+    /**
+ * Without a table, the cluster's summary caption is also printed as a line.
+ */
     private static Stream<String> told(Seen seen) {
         var line =
                 seen.event() instanceof Event.Caption(var text) && !text.isEmpty()
@@ -97,7 +100,9 @@ final class TerminalView {
         return CLOCK.format(Instant.ofEpochMilli(seen.at())) + " " + text;
     }
 
-    /** A key must not steer the terminal. */
+    /**
+ * Escapes control characters, so that a key cannot control the terminal.
+ */
     static String visible(String text) {
         return Printable.spelt(text);
     }

@@ -22,8 +22,7 @@ import turtlelab.labctl.cli.open.LabOptions;
         name = "view",
         header = "Show the cluster live in a browser, with buttons to break and heal it.",
         description =
-                "Runs until Ctrl-C, until the lab is down, or until nobody has looked for an hour."
-                        + " It may be started before the lab.",
+                "Runs until Ctrl-C, until the lab is down, or until the page has been unused for an hour. It may be started before the lab.",
         footer = {
             "%nExamples:",
             "  labctl view",
@@ -50,16 +49,16 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
-            description = "One of this machine's, for a tablet or a projector; else loopback.")
+            description = "The address to listen on, for a tablet or a projector (default: loopback).")
     private @Nullable String listen;
 
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Else " + USUAL_PORT + ", or a free one where that is taken.")
+            description = "Default: " + USUAL_PORT + ", or a free port if that is in use.")
     private @Nullable Integer port;
 
-    @Option(names = "--for", paramLabel = "DURATION", description = "End after so long.")
+    @Option(names = "--for", paramLabel = "DURATION", description = "Exit after this long.")
     private @Nullable String length;
 
     @Override
@@ -90,7 +89,7 @@ public final class ViewCommand implements Callable<Integer> {
             session.streams().out().println(server.address());
             vigil.begin();
             if (!host.isLoopbackAddress()) {
-                tell("Whoever has this address can break the lab. It travels in the clear.");
+                tell("Anyone with this address can break the lab. Traffic is not encrypted.");
             }
             boolean opened = !noOpen && browser.open(server.address());
             tell(
@@ -98,7 +97,7 @@ public final class ViewCommand implements Callable<Integer> {
                             + " Ctrl-C ends the view; the lab runs on.");
             while (!vigil.isOver()) {
                 if (server.unread().compareTo(UNREAD) > 0) {
-                    tell("Nobody has looked for an hour.");
+                    tell("The page has been unused for an hour.");
                     return;
                 }
                 session.surroundings().time().pause(PAUSE);

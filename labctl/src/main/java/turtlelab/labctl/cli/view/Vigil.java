@@ -22,11 +22,15 @@ import turtlelab.labctl.render.Terminal;
 import turtlelab.labctl.view.LabHands;
 import turtlelab.labctl.view.source.Lookout;
 
-/** The watch that one {@code labctl view} keeps over a lab, and when it is over. */
+/**
+ * One run of {@code labctl view}: it observes a lab, and decides when to exit.
+ */
 final class Vigil implements AutoCloseable {
     private static final Duration BEAT = Duration.ofSeconds(1);
 
-    /** Between a {@code down} and the {@code up} that follows at once. */
+    /**
+ * Bridges the gap between a {@code down} and an immediate {@code up}.
+ */
     private static final Duration GRACE = Duration.ofSeconds(5);
 
     private final LabOptions options;
@@ -40,7 +44,7 @@ final class Vigil implements AutoCloseable {
 
     Vigil(LabOptions options, Optional<Duration> limit) {
         this.options = options;
-        var _ = options.ifRaised(); // a wrong option or a damaged record is told now
+        var _ = options.ifRaised(); // fail early on a bad option or a damaged record
         time = options.session().surroundings().time();
         end = limit.map(it -> Deadline.in(it, time));
         var wall = InstantSource.system();
@@ -50,7 +54,9 @@ final class Vigil implements AutoCloseable {
         hands = new LabHands(journal, this::endpoint, this::run);
     }
 
-    /** Begins to look, which keeps a small machine busy for a moment. */
+    /**
+ * Starts observing, which keeps a small machine busy for a moment.
+ */
     void begin() {
         var lessons = new LessonSource(options.folder(), this::raised);
         lookout = Optional.of(new Lookout(this::raised, journal, time, List.of(lessons)));
@@ -68,7 +74,9 @@ final class Vigil implements AutoCloseable {
         return isLabGone() || end.filter(Deadline::isOver).isPresent();
     }
 
-    /** A lesson takes labs down and raises others: that is no end. */
+    /**
+ * Whether the lab is gone for good; a lesson replacing its lab does not count.
+ */
     boolean isLabGone() {
         var picture = journal.picture();
         if (!picture.nodes().isEmpty() || picture.hasLesson() || hands.areBusy()) {
@@ -77,7 +85,9 @@ final class Vigil implements AutoCloseable {
         return lastInUse.filter(it -> time.since(it).compareTo(GRACE) > 0).isPresent();
     }
 
-    /** The same one while its record is the same: it has the connections. */
+    /**
+ * Cached while the lab's record is unchanged, to reuse its connections.
+ */
     private synchronized Optional<LiveLab> raised() {
         if (!options.folder().raised().equals(lab.map(LiveLab::lab))) {
             lab = options.ifRaised();

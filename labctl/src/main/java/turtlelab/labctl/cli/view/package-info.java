@@ -1,4 +1,6 @@
-/** The verb {@code view}. */
+/**
+ * The command {@code labctl view}.
+ */
 @NullMarked
 package turtlelab.labctl.cli.view;
 

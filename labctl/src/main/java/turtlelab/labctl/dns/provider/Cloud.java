@@ -20,9 +20,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
 
 /**
- * A zone at a cloud's DNS API in Cloudflare's shape. A record is known by name, type <em>and</em>
- * target: several nodes have SRV records of one name, and who takes the first of them takes a
- * neighbour's.
+ * A provider for a zone behind a Cloudflare-compatible DNS API. Records are matched by name, type <em>and</em> target, because the SRV records of several nodes share one name.
  */
 public final class Cloud implements Provider {
     private static final int PAGE = 100;
@@ -37,7 +35,9 @@ public final class Cloud implements Provider {
         this.zone = zone;
     }
 
-    /** The account with which the API is asked. */
+    /**
+ * The API's base URL and credentials.
+ */
     public record Account(String base, String email, String key) {
         @Override
         public String toString() {
@@ -134,12 +134,16 @@ public final class Cloud implements Provider {
         return data;
     }
 
-    /** Below a minute such APIs know only "automatic". */
+    /**
+ * Such APIs support no TTL below one minute, except "automatic".
+ */
     private static long ttl(Record record) {
         return record.getTTL() < LEAST_TTL ? AUTOMATIC_TTL : record.getTTL();
     }
 
-    /** Empty for what is no record of ours. */
+    /**
+ * Empty for an unsupported or unparsable record.
+ */
     private static Optional<Record> record(JsonNode entry) {
         var type = Type.value(entry.path("type").asText());
         var name = NodeRecords.name(entry.path("name").asText());

@@ -20,8 +20,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.join.base.Reason;
 
 /**
- * Calls of a cloud's DNS API in Cloudflare's shape: JSON in, JSON with {@code success} out. When it
- * says "too many requests", asks again a little later.
+ * A JSON client for a Cloudflare-compatible DNS API. It retries with backoff on status 429.
  */
 final class CloudApi {
     private static final JsonMapper JSON = new JsonMapper();
@@ -37,7 +36,9 @@ final class CloudApi {
     private final Credentials credentials;
     private final Clock time;
 
-    /** Who asks. The key is sent and never told. */
+    /**
+ * The API credentials. The key is never printed.
+ */
     record Credentials(String email, String key) {
         @Override
         public String toString() {
@@ -46,10 +47,9 @@ final class CloudApi {
     }
 
     /**
-     * An API.
-     *
-     * @param base such as {@code https://api.cloudflare.com/client/v4}
-     */
+ * Creates a client.
+ * @param base such as {@code https://api.cloudflare.com/client/v4}
+ */
     CloudApi(String base, Credentials credentials, Clock time) {
         this.base = base.replaceAll("/+$", "");
         this.credentials = credentials;
@@ -106,7 +106,9 @@ final class CloudApi {
         }
     }
 
-    /** The pause that the API wants. Nobody is kept waiting for minutes without a word. */
+    /**
+ * The delay from Retry-After. Fails on a long delay instead of waiting silently.
+ */
     private static Optional<Duration> askedFor(HttpResponse<?> response) {
         var pause =
                 response.headers()

@@ -4,16 +4,19 @@ import java.util.List;
 import org.xbill.DNS.Record;
 
 /**
- * Whoever keeps the records of a domain. Methods throw {@link turtlelab.drivers.exec.LabFailure}
- * when it cannot be reached or refuses; all are safe to repeat.
+ * A service that hosts the records of a domain. All methods are idempotent, and throw {@link turtlelab.drivers.exec.LabFailure} if the service is unreachable or rejects the request.
  */
 public interface Provider {
     /** All address and service records. */
     List<Record> records();
 
-    /** Publishes those that are not there yet. */
+    /**
+ * Publishes the records that do not exist yet.
+ */
     void add(List<Record> records);
 
-    /** Takes away those that are there; equal in name, type and data. */
+    /**
+ * Removes the existing records that are equal in name, type and data.
+ */
     void remove(List<Record> records);
 }

@@ -18,7 +18,9 @@ import org.xbill.DNS.ZoneTransferIn;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Reason;
 
-/** A name server that takes dynamic updates (RFC 2136) and gives its zone away (AXFR). */
+/**
+ * A provider for a name server that supports dynamic updates (RFC 2136) and zone transfers (AXFR).
+ */
 public final class Updates implements Provider {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 
@@ -27,10 +29,9 @@ public final class Updates implements Provider {
     private final Optional<TSIG> key;
 
     /**
-     * A server for a zone.
-     *
-     * @param key that signs requests, where the server wants one
-     */
+ * Creates a provider for a zone.
+ * @param key signs requests, if the server requires TSIG
+ */
     public Updates(InetSocketAddress server, Name zone, Optional<TSIG> key) {
         this.server = server;
         this.zone = zone;
@@ -45,9 +46,9 @@ public final class Updates implements Provider {
             transfer.run();
             return transfer.getAXFR().stream().filter(Updates::isOurs).distinct().toList();
         } catch (IOException e) {
-            throw failed("does not give its records away", Reason.of(e), e);
+            throw failed("did not transfer the zone", Reason.of(e), e);
         } catch (ZoneTransferException e) {
-            throw failed("does not give its records away", String.valueOf(e.getMessage()), e);
+            throw failed("did not transfer the zone", String.valueOf(e.getMessage()), e);
         }
     }
 

@@ -1,4 +1,6 @@
-/** Whom labctl tells its records: name servers that take updates, and cloud APIs. */
+/**
+ * DNS providers that labctl publishes records to: RFC 2136 name servers and cloud APIs.
+ */
 @NullMarked
 package turtlelab.labctl.dns.provider;
 

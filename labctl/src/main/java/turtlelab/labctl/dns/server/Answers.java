@@ -18,11 +18,12 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
 /**
- * Answers queries and updates for one zone with authority (RFC 1035, 2136, 2308): what is not there
- * is denied with the SOA record, so that others know how long to remember it.
+ * An authoritative handler of queries and updates for one zone (RFC 1035, 2136, 2308). Negative responses carry the SOA record, which sets the negative-caching TTL.
  */
 public final class Answers {
-    /** What we can take in one datagram without fragments on any usual link. */
+    /**
+ * The UDP payload size that avoids fragmentation on common links.
+ */
     private static final int OUR_DATAGRAM = 1232;
 
     private static final int LONGEST_CHAIN = 8;
@@ -34,10 +35,9 @@ public final class Answers {
     }
 
     /**
-     * The answer to a request.
-     *
-     * @param age answer as it would have been so long ago
-     */
+ * Builds the response to a request.
+ * @param age use the zone as it was this long ago
+ */
     Message answer(Message request, Duration age) {
         var answer = new Message(request.getHeader().getID());
         var header = answer.getHeader();
@@ -64,7 +64,9 @@ public final class Answers {
         return answer;
     }
 
-    /** RFC 6891, 6.1: who is asked with an OPT record answers with one. We know version 0. */
+    /**
+ * RFC 6891, 6.1: a request with an OPT record gets one in the response. Only version 0 is supported.
+ */
     static void extend(Message answer, Message request) {
         var asked = request.getOPT();
         if (asked != null) {
@@ -96,7 +98,9 @@ public final class Answers {
         }
     }
 
-    /** Where a query ended. */
+    /**
+ * The last name of a CNAME chain, its records, and those that match the query.
+ */
     private record Place(Name name, List<Record> here, List<Record> found) {}
 
     private static void finish(Message answer, Place place, List<Record> records) {
@@ -161,7 +165,9 @@ public final class Answers {
         return Rcode.NOERROR;
     }
 
-    /** RFC 2136, 2.4: what must, or must not, be there before an update. */
+    /**
+ * Checks one prerequisite of an update (RFC 2136, 2.4) and returns the response code.
+ */
     private static int refusal(Record condition, List<Record> records) {
         var here = at(condition.getName(), records);
         boolean any = condition.getType() == Type.ANY;

@@ -28,9 +28,7 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
 
 /**
- * The name server's UDP and TCP ports, one thread for UDP and a virtual one for each TCP
- * connection, and for each answer that is slow on purpose. An answer that does not fit into a
- * datagram says so, and the client comes by TCP.
+ * The name server's UDP and TCP listeners. UDP has one thread; each TCP connection and each deliberately delayed response has a virtual thread. A response too large for a datagram is marked truncated, so the client retries over TCP.
  */
 public final class DnsServer implements AutoCloseable {
     private static final int PLAIN_DATAGRAM = 512;
@@ -55,7 +53,9 @@ public final class DnsServer implements AutoCloseable {
                     Thread.ofPlatform().daemon().name("dns-udp").unstarted(this::receive),
                     Thread.ofPlatform().daemon().name("dns-tcp").unstarted(this::accept));
 
-    /** Conversations under way: they end with the server. */
+    /**
+ * Open TCP connections; they are closed with the server.
+ */
     private final Set<Socket> conversations = ConcurrentHashMap.newKeySet();
 
     private DnsServer(
@@ -71,17 +71,18 @@ public final class DnsServer implements AutoCloseable {
         this.misbehaviour = misbehaviour;
     }
 
-    /** Opens one that always behaves alike. */
+    /**
+ * Starts a server with fixed faults.
+ */
     public static DnsServer open(
             InetSocketAddress address, Zone zone, Misbehaviour misbehaviour, Clock time) {
         return open(address, zone, () -> misbehaviour, time);
     }
 
     /**
-     * Opens both ports and answers from now on.
-     *
-     * @throws LabFailure when a port cannot be had
-     */
+ * Binds both ports and starts serving.
+ * @throws LabFailure if a port cannot be bound
+ */
     public static DnsServer open(
             InetSocketAddress address, Zone zone, Supplier<Misbehaviour> misbehaviour, Clock time) {
         try {
@@ -96,7 +97,7 @@ public final class DnsServer implements AutoCloseable {
         } catch (IOException e) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "cannot listen on %s:%d (%s): choose another address by --listen"
+                    "cannot listen on %s:%d (%s): choose another address with --listen"
                             .formatted(address.getHostString(), address.getPort(), e.getMessage()),
                     e);
         }
@@ -124,7 +125,7 @@ public final class DnsServer implements AutoCloseable {
                 datagrams.receive(packet);
                 answer(packet);
             } catch (IOException _) {
-                // One client's trouble, or the end.
+                // One client failed, or the server is closing.
             }
         }
     }
@@ -155,7 +156,7 @@ public final class DnsServer implements AutoCloseable {
         try {
             time.pause(misbehaviour.get().slow());
             datagrams.send(answer);
-        } catch (IOException _) { // the end, or a client nobody can reach
+        } catch (IOException _) { // closing, or the client is unreachable
             return;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -164,7 +165,9 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    /** How much the client can take. */
+    /**
+ * The largest UDP payload that the client accepts.
+ */
     private static int room(@org.jspecify.annotations.Nullable Message request) {
         var edns = request == null ? null : request.getOPT();
         return edns == null
@@ -199,7 +202,7 @@ public final class DnsServer implements AutoCloseable {
             answer.getHeader().setRcode(Rcode.FORMERR);
             return answer;
         } catch (IOException _) {
-            return null; // Not even a head: nobody to answer.
+            return null; // Without a header there is no ID to respond to.
         }
     }
 
@@ -213,7 +216,7 @@ public final class DnsServer implements AutoCloseable {
                     socket.close();
                 }
             } catch (IOException _) {
-                // One client's trouble, or the end.
+                // One client failed, or the server is closing.
             }
         }
     }
@@ -222,7 +225,7 @@ public final class DnsServer implements AutoCloseable {
         conversations.add(socket);
         try (socket) {
             if (connections.isClosed()) {
-                return; // it was let in while the server closed, and nobody saw it
+                return; // accepted during close(), which missed it
             }
             socket.setSoTimeout(IDLE_MILLIS);
             var in = new DataInputStream(socket.getInputStream());
@@ -236,7 +239,7 @@ public final class DnsServer implements AutoCloseable {
                 time.pause(misbehaviour.get().slow());
                 answer(request, socket.getInetAddress(), out);
             }
-        } catch (IOException _) { // the client has left, or says nothing
+        } catch (IOException _) { // the client disconnected or is idle
             return;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -277,7 +280,9 @@ public final class DnsServer implements AutoCloseable {
         out.flush();
     }
 
-    /** Closes both ports and ends the conversations under way. */
+    /**
+ * Closes both ports and all open connections.
+ */
     @Override
     public void close() {
         datagrams.close();
@@ -285,7 +290,7 @@ public final class DnsServer implements AutoCloseable {
         conversations.forEach(DnsServer::quietly);
         try {
             for (var listener : listeners) {
-                listener.join(LONGEST_STOP); // a port stays open while a thread waits at it
+                listener.join(LONGEST_STOP); // a port stays open while a thread blocks on it
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -295,7 +300,7 @@ public final class DnsServer implements AutoCloseable {
     private static void quietly(Closeable port) {
         try {
             port.close();
-        } catch (IOException _) { // it is closed then
+        } catch (IOException _) { // treat it as closed
             return;
         }
     }

@@ -12,13 +12,12 @@ import turtlelab.labctl.fault.kind.Climate;
 import turtlelab.labctl.fault.kind.Kind;
 
 /**
- * What the name server does wrong on purpose.
- *
- * @param delay everybody sees changes so late
- * @param staleFor clients at these addresses see them so much later
- * @param dropEvery every so manyth request is not answered; 0 for none
- * @param slow every answer comes so late
- * @param lies every address is one where nobody is
+ * The faults that the name server injects.
+ * @param delay propagation delay of changes for all clients
+ * @param staleFor additional propagation delay by client address
+ * @param dropEvery every nth request is dropped; 0 for none
+ * @param slow latency added to every response
+ * @param lies whether every address is replaced by an unused one
  */
 public record Misbehaviour(
         Duration delay,
@@ -33,13 +32,17 @@ public record Misbehaviour(
         staleFor = Map.copyOf(staleFor);
     }
 
-    /** One that tells no lies. */
+    /**
+ * Faults without wrong addresses.
+ */
     public Misbehaviour(
             Duration delay, Map<String, Duration> staleFor, int dropEvery, Duration slow) {
         this(delay, staleFor, dropEvery, slow, false);
     }
 
-    /** The same, with a lab's faults on top. */
+    /**
+ * Adds a lab's DNS faults to these.
+ */
     public Misbehaviour under(Climate climate) {
         long late = climate.of(Kind.DNS_SLOW).mapToLong(it -> (long) it.dose().amount()).sum();
         boolean silent = climate.of(Kind.DNS_MISSING).findAny().isPresent();
@@ -52,9 +55,8 @@ public record Misbehaviour(
     }
 
     /**
-     * The answer as this server gives it. A wrong address is on loopback, so that no stranger is
-     * called.
-     */
+ * Rewrites the addresses in a response. The wrong address is on loopback, so that no outside host is contacted.
+ */
     Message told(Message answer) {
         if (!lies) {
             return answer;

@@ -13,7 +13,9 @@ import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Type;
 import turtlelab.join.base.Clock;
 
-/** One domain's records, now and a while ago. Safe for many threads. */
+/**
+ * The records of one domain, with their recent history. Thread-safe.
+ */
 public final class Zone {
     private static final Duration REMEMBERED = Duration.ofMinutes(10);
     private static final int MOST_RECORDS = 10_000;
@@ -27,17 +29,15 @@ public final class Zone {
     private final Deque<View> views = new ArrayDeque<>();
 
     /**
-     * What the zone held from a moment on.
-     *
-     * @param sinceNanos when it came to be
-     */
+ * One version of the zone.
+ * @param sinceNanos when it took effect
+ */
     private record View(long sinceNanos, long serial, List<Record> records) {}
 
     /**
-     * A zone with nothing but its own head.
-     *
-     * @param ttlSeconds of the head, and how long others may remember that a name is missing
-     */
+ * Creates a zone with only its SOA and NS records.
+ * @param ttlSeconds their TTL, and the negative-caching TTL
+ */
     public Zone(Name origin, long ttlSeconds, Clock time) {
         this.origin = origin;
         this.ttlSeconds = ttlSeconds;
@@ -53,7 +53,9 @@ public final class Zone {
         return ttlSeconds;
     }
 
-    /** What stood here so long ago, the head included. */
+    /**
+ * The records as they were this long ago, including SOA and NS.
+ */
     public synchronized List<Record> records(Duration ago) {
         var moment = time.nanos() - ago.toNanos();
         var view = views.getFirst();
@@ -67,7 +69,9 @@ public final class Zone {
         return all;
     }
 
-    /** Puts records in; those that are there already only get their new TTL. */
+    /**
+ * Adds records; existing ones only get the new TTL.
+ */
     public synchronized void add(List<Record> added) {
         var records = new ArrayList<>(views.getLast().records());
         for (var record : added) {
@@ -81,9 +85,8 @@ public final class Zone {
     }
 
     /**
-     * Takes records out: those equal to it, or, where it has no data, all of its type, or, where it
-     * is of any type, all of its name.
-     */
+ * Removes the records equal to the pattern. A pattern without data matches all of its type, and type ANY matches all of its name.
+ */
     public synchronized void remove(Record pattern, boolean hasData) {
         var records = new ArrayList<>(views.getLast().records());
         records.removeIf(

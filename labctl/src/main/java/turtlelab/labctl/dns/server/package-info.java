@@ -1,4 +1,6 @@
-/** An authoritative name server for one domain of the lab, which may misbehave on purpose. */
+/**
+ * An authoritative name server for one lab domain, with fault injection.
+ */
 @NullMarked
 package turtlelab.labctl.dns.server;
 

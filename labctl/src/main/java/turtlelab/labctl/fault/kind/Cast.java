@@ -6,9 +6,8 @@ import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.relay.Link;
 
 /**
- * The nodes of a lab in their roles, by which a {@link Wish} becomes a {@link Fault}.
- *
- * @param nodes the leader first
+ * A resolver of roles to nodes and links, which turns a {@link Wish} into a {@link Fault}.
+ * @param nodes the lab's nodes, leader first
  */
 public record Cast(List<String> nodes) {
 
@@ -23,14 +22,16 @@ public record Cast(List<String> nodes) {
                 .forEach(name -> Misspoken.oneOf("node", name, known));
     }
 
-    /** The fault with this number that begins at this millisecond. */
+    /**
+ * Creates the fault with this ID and start time in milliseconds.
+ */
     public Fault fault(Wish wish, int id, long now) {
         checkNames(wish);
         var groups = groups(wish);
         var links = wish.kind().isOfLinks() ? links(wish, groups) : List.<Link>of();
         if (groups.contains(List.of()) || (wish.kind().isOfLinks() && links.isEmpty())) {
             throw new Misspoken(
-                    "%s would hit nothing in a lab of %d: name other nodes, or raise more"
+                    "%s would affect nothing in a lab of %d: name other nodes, or add more"
                             .formatted(wish.wordsFor(wish.groups()), nodes.size()));
         }
         long until = wish.length().map(it -> now + it.toMillis()).orElse(Fault.FOR_EVER);
@@ -87,7 +88,9 @@ public record Cast(List<String> nodes) {
         };
     }
 
-    /** Directions and clients are those of the first group. */
+    /**
+ * Direction and client links refer to the first group.
+ */
     private List<Link> links(Wish wish, List<List<String>> groups) {
         var first = groups.getFirst();
         var peers =
@@ -125,7 +128,9 @@ public record Cast(List<String> nodes) {
                         && groups.stream().noneMatch(it -> it.containsAll(ends));
     }
 
-    /** Each keeps as few neighbours as make a majority with it. */
+    /**
+ * Each node keeps just enough neighbours to form a majority.
+ */
     private boolean isAcrossTheRing(Link link) {
         int apart = Math.abs(nodes.indexOf(link.from()) - nodes.indexOf(link.to()));
         return Math.min(apart, nodes.size() - apart) > Voters.quorum(nodes.size()) / 2;

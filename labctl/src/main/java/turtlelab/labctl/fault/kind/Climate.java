@@ -14,7 +14,7 @@ import turtlelab.labctl.relay.Link;
 import turtlelab.labctl.relay.Weather;
 
 /**
- * What faults come to together, at one moment. Since it is always worked out anew, they compose.
+ * The combined effect of all active faults at one instant. It is always recomputed from the list, so faults compose.
  */
 public record Climate(List<Fault> faults, long now) {
 
@@ -26,7 +26,9 @@ public record Climate(List<Fault> faults, long now) {
         return faults.stream().filter(it -> it.kind() == kind);
     }
 
-    /** The nodes that faults of such kinds are on. */
+    /**
+ * The nodes affected by faults of these kinds.
+ */
     public Set<String> nodes(Predicate<Kind> kinds) {
         return faults.stream()
                 .filter(it -> kinds.test(it.kind()))
@@ -34,7 +36,9 @@ public record Climate(List<Fault> faults, long now) {
                 .collect(Collectors.toSet());
     }
 
-    /** Of all links that have a fault. */
+    /**
+ * The combined faults of each affected link.
+ */
     public Map<Link, Weather> weather() {
         var all = new HashMap<Link, Weather>();
         faults.forEach(
@@ -81,7 +85,9 @@ public record Climate(List<Fault> faults, long now) {
         return !fault.kind().hasRhythm() || fault.beat(now) % 2 == 0;
     }
 
-    /** The share of its time for which the node stands still by starving. */
+    /**
+ * The fraction of time for which CPU throttling suspends the node.
+ */
     public double hunger(String node) {
         return of(Kind.STARVE)
                 .filter(it -> it.nodes().contains(node))
@@ -95,7 +101,9 @@ public record Climate(List<Fault> faults, long now) {
         return fault.kind().isOfLinks() && (fault.kind() == Kind.FLAP || weatherOf(fault).cut());
     }
 
-    /** The most of these running nodes that one of them can gather, at the worst moment. */
+    /**
+ * The size of the largest group that one of these running nodes can reach, at the worst moment.
+ */
     public int largestParty(Collection<String> running) {
         var out = nodes(kind -> kind.isDeadly() || kind == Kind.PAUSE);
         var able = running.stream().filter(it -> !out.contains(it) && hunger(it) < 1).toList();

@@ -7,12 +7,10 @@ import java.util.List;
 import turtlelab.labctl.relay.Link;
 
 /**
- * A fault that was struck. It is of nodes or of links. Times are milliseconds of the wall clock,
- * which all processes share.
- *
- * @param words what it is, for people
- * @param hidden whether it is the secret of an incident: no list shows it
- * @param healError why it has not been healed although that was due; else empty
+ * An injected fault of nodes or of links. Times are wall-clock milliseconds, which all processes share.
+ * @param words a human-readable description
+ * @param hidden whether it belongs to an incident and is omitted from listings
+ * @param healError why healing failed or was deferred; otherwise empty
  */
 public record Fault(
         int id,
@@ -30,13 +28,14 @@ public record Fault(
     public static final long FOR_EVER = Long.MAX_VALUE;
 
     /**
-     * How much of it.
-     *
-     * @param amount in the unit of its kind's {@link Measure}
-     */
+ * The strength and timing of a fault.
+ * @param amount in the unit of its kind's {@link Measure}
+ */
     public record Dose(double amount, long jitterMillis, long everyMillis) {}
 
-    /** One that everybody may see. */
+    /**
+ * Creates a visible fault.
+ */
     public Fault(
             int id,
             Kind kind,
@@ -49,7 +48,9 @@ public record Fault(
         this(id, kind, words, nodes, links, dose, since, until, false, "");
     }
 
-    /** The same as a secret. */
+    /**
+ * Returns a hidden copy.
+ */
     public Fault hide() {
         return new Fault(id, kind, words, nodes, links, dose, since, until, true, healError);
     }
@@ -64,12 +65,16 @@ public record Fault(
         return now >= until;
     }
 
-    /** The same, with its time up whatever a clock says. */
+    /**
+ * Returns a copy that is expired regardless of the clock.
+ */
     public Fault over() {
         return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, "");
     }
 
-    /** The same after an attempt to heal it has failed or had to be put off. */
+    /**
+ * Returns a copy that records a failed or deferred heal.
+ */
     public Fault withHealError(String error) {
         return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, error);
     }
@@ -78,7 +83,9 @@ public record Fault(
         return !healError.isEmpty();
     }
 
-    /** Whether its time is up and healing has not been attempted. */
+    /**
+ * Whether it has expired and healing has not been attempted.
+ */
     public boolean isDueAt(long now) {
         return isOverAt(now) && !hasHealError();
     }
@@ -89,7 +96,9 @@ public record Fault(
                 id, kind, words, nodes, links, dose, now, now + until - since, hidden, healError);
     }
 
-    /** The number of the beat of its rhythm, from 0. */
+    /**
+ * The number of whole periods since a periodic fault began.
+ */
     public long beat(long now) {
         return (now - since) / dose.everyMillis();
     }
@@ -98,7 +107,9 @@ public record Fault(
         return nodes.contains(node) || links.stream().anyMatch(it -> it.touches(node));
     }
 
-    /** How long it has yet, for people. */
+    /**
+ * The remaining time, in human-readable form.
+ */
     public String left(long now) {
         if (hasHealError()) {
             return "not healed: " + healError.lines().findFirst().orElseThrow();

@@ -5,44 +5,50 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** Every kind of fault. */
+/**
+ * The kinds of fault.
+ */
 public enum Kind {
     PARTITION(Effect.DROP, Measure.NONE, "A / B", "no link between the groups"),
-    ISOLATE(Effect.DROP, Measure.NONE, "WHO", "no link to any other"),
+    ISOLATE(Effect.DROP, Measure.NONE, "NODES", "no link to any other"),
     HALVES(Effect.DROP, Measure.NONE, "", "the leader is in the smaller half"),
     BRIDGE(Effect.DROP, Measure.NONE, "", "two halves, and one node in both"),
     RING(Effect.DROP, Measure.NONE, "", "each of five sees another majority"),
-    FLAP(Effect.DROP, Measure.NONE, "WHO", "links are cut and whole in turn"),
-    LOSS(Effect.DROP, Measure.SHARE, "WHO 20%", "packets are lost"),
-    DELAY(Effect.RELAY, Measure.TIME, "WHO 100ms", "bytes come late"),
-    BANDWIDTH(Effect.RELAY, Measure.RATE, "WHO 64k", "so many bytes a second"),
-    RESET(Effect.RELAY, Measure.NONE, "WHO", "connections end again and again"),
-    KILL(Effect.DEATH, Measure.NONE, "WHO", "SIGKILL"),
-    POWER_LOSS(Effect.DEATH, Measure.NONE, "WHO", "SIGKILL; unsynced writes are lost"),
-    RESTART(Effect.DEATH, Measure.NONE, "WHO", "SIGKILL, and a start at once"),
-    PAUSE(Effect.STANDSTILL, Measure.NONE, "WHO", "SIGSTOP"),
-    STARVE(Effect.STANDSTILL, Measure.SHARE, "WHO 90%", "paused for so much of the time"),
-    DISK_FULL(Effect.SWITCH, Measure.NONE, "WHO", "every write fails"),
-    DISK_SLOW(Effect.SWITCH, Measure.TIME, "WHO 200ms", "every sync takes longer"),
-    DISK_ERROR(Effect.SWITCH, Measure.NONE, "WHO", "every sync fails"),
-    WIPE(Effect.DAMAGE, Measure.NONE, "WHO", "killed; its data are gone"),
-    FLIP_BYTE(Effect.DAMAGE, Measure.NONE, "WHO", "killed; a wrong byte in its log"),
-    CUT_TAIL(Effect.DAMAGE, Measure.NONE, "WHO", "killed; the end of its log is lost"),
-    CLOCK_OFFSET(Effect.SWITCH, Measure.OFFSET, "WHO +10m", "its wall clock is off"),
-    CLOCK_JUMP(Effect.SWITCH, Measure.OFFSET, "WHO +1h", "its wall clock jumps to and fro"),
-    CLOCK_DRIFT(Effect.SWITCH, Measure.DRIFT, "WHO +10%", "all its clocks run fast or slow"),
-    DNS_WRONG(Effect.NAMES, Measure.NONE, "", "names lead where nobody is"),
-    DNS_SLOW(Effect.NAMES, Measure.TIME, "2s", "answers come late"),
-    DNS_MISSING(Effect.NAMES, Measure.NONE, "", "no answers come");
+    FLAP(Effect.DROP, Measure.NONE, "NODES", "links go down and up in turn"),
+    LOSS(Effect.DROP, Measure.SHARE, "NODES 20%", "packets are lost"),
+    DELAY(Effect.RELAY, Measure.TIME, "NODES 100ms", "added latency"),
+    BANDWIDTH(Effect.RELAY, Measure.RATE, "NODES 64k", "limit in bytes per second"),
+    RESET(Effect.RELAY, Measure.NONE, "NODES", "connections are reset repeatedly"),
+    KILL(Effect.DEATH, Measure.NONE, "NODES", "SIGKILL"),
+    POWER_LOSS(Effect.DEATH, Measure.NONE, "NODES", "SIGKILL; unsynced writes are lost"),
+    RESTART(Effect.DEATH, Measure.NONE, "NODES", "SIGKILL and immediate restart"),
+    PAUSE(Effect.STANDSTILL, Measure.NONE, "NODES", "SIGSTOP"),
+    STARVE(Effect.STANDSTILL, Measure.SHARE, "NODES 90%", "CPU throttled by this share"),
+    DISK_FULL(Effect.SWITCH, Measure.NONE, "NODES", "every write fails"),
+    DISK_SLOW(Effect.SWITCH, Measure.TIME, "NODES 200ms", "every sync takes longer"),
+    DISK_ERROR(Effect.SWITCH, Measure.NONE, "NODES", "every sync fails"),
+    WIPE(Effect.DAMAGE, Measure.NONE, "NODES", "killed; its data is deleted"),
+    FLIP_BYTE(Effect.DAMAGE, Measure.NONE, "NODES", "killed; one WAL byte is corrupted"),
+    CUT_TAIL(Effect.DAMAGE, Measure.NONE, "NODES", "killed; its WAL tail is lost"),
+    CLOCK_OFFSET(Effect.SWITCH, Measure.OFFSET, "NODES +10m", "its wall clock is off"),
+    CLOCK_JUMP(Effect.SWITCH, Measure.OFFSET, "NODES +1h", "its wall clock keeps jumping"),
+    CLOCK_DRIFT(Effect.SWITCH, Measure.DRIFT, "NODES +10%", "all its clocks run fast or slow"),
+    DNS_WRONG(Effect.NAMES, Measure.NONE, "", "names resolve to a dead address"),
+    DNS_SLOW(Effect.NAMES, Measure.TIME, "2s", "responses are delayed"),
+    DNS_MISSING(Effect.NAMES, Measure.NONE, "", "queries are dropped");
 
-    /** By what it is done. */
+    /**
+ * The mechanism that implements a fault.
+ */
     public enum Effect {
         /** By a firewall, else by the relay. */
         DROP,
         RELAY,
         DEATH,
         STANDSTILL,
-        /** By turtled's own socket. */
+        /**
+ * By turtled's lab control socket.
+ */
         SWITCH,
         DAMAGE,
         /** By the lab's name server. */
@@ -69,13 +75,15 @@ public enum Kind {
         return measure;
     }
 
-    /** How it is written, with the amount that it has where none is said. */
+    /**
+ * The syntax, including the default amount.
+ */
     public String usage() {
         return (label() + " " + usage).strip();
     }
 
     String usualAmount() {
-        return measure == Measure.NONE ? "" : usage.replace("WHO ", "");
+        return measure == Measure.NONE ? "" : usage.replace("NODES ", "");
     }
 
     public String meaning() {
@@ -83,7 +91,7 @@ public enum Kind {
     }
 
     boolean needsNodes() {
-        return this == PARTITION || usage.startsWith("WHO");
+        return this == PARTITION || usage.startsWith("NODES");
     }
 
     public boolean isOfLinks() {
@@ -94,12 +102,16 @@ public enum Kind {
         return this == FLAP || this == RESET || this == CLOCK_JUMP;
     }
 
-    /** Whether somebody has to keep it up. */
+    /**
+ * Whether the fault daemon has to maintain it.
+ */
     public boolean needsWarden() {
         return isOfLinks() || effect == Effect.SWITCH || this == STARVE;
     }
 
-    /** Whether its nodes' daemons end by it, at once or at their next write. */
+    /**
+ * Whether it terminates its nodes' daemons, at once or at their next write.
+ */
     public boolean isDeadly() {
         return effect == Effect.DEATH
                 || effect == Effect.DAMAGE

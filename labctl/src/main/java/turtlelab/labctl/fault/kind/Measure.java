@@ -5,7 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import turtlelab.ctl.flag.GoDuration;
 
-/** How the amount of a fault is written, and how large it may be. */
+/**
+ * The syntax and valid range of a fault's amount.
+ */
 enum Measure {
     NONE(0, 0, "nothing"),
     /** In milliseconds. */
@@ -16,8 +18,10 @@ enum Measure {
     OFFSET(-1e12, 1e12, "a time such as +10m or -2h"),
     SHARE(0.001, 1, "a share from 0.1% to 100%"),
     DRIFT(-0.9, 9, "a share from -90% to +900%"),
-    /** In bytes a second. */
-    RATE(100, 1e10, "bytes a second, such as 500, 64k or 2m");
+    /**
+ * In bytes per second.
+ */
+    RATE(100, 1e10, "bytes per second, such as 500, 64k or 2m");
 
     private static final Pattern PERCENT = Pattern.compile("([-+]?\\d+(?:\\.\\d+)?)%");
     private static final Pattern BYTES =
@@ -33,7 +37,9 @@ enum Measure {
         this.form = form;
     }
 
-    /** The amount that a word says for a kind or an option. */
+    /**
+ * Parses the amount given for a fault kind or an option.
+ */
     double read(String owner, String word) {
         return number(word)
                 .filter(it -> it >= least && it <= most)

@@ -4,7 +4,9 @@ import java.util.Collection;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Spelling;
 
-/** A fault that is not written as it must be. */
+/**
+ * An exception for an invalid fault specification.
+ */
 public final class Misspoken extends LabFailure {
     private static final long serialVersionUID = 1;
 
@@ -13,11 +15,10 @@ public final class Misspoken extends LabFailure {
     }
 
     /**
-     * The one of these that is written so.
-     *
-     * @param what they are, such as "node"
-     * @throws Misspoken with the nearest right word, else with all
-     */
+ * Returns the known value with this name.
+ * @param what the category, such as "node"
+ * @throws Misspoken suggesting the nearest name, or else listing all
+ */
     public static <T> T oneOf(String what, String word, Collection<T> known) {
         var words = known.stream().map(String::valueOf).toList();
         var cure =

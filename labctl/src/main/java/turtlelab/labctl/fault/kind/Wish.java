@@ -13,10 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A fault as somebody writes it, on the command line or in a script: {@code delay leader / rest
- * 100ms, for 15s}. Who the leader is, is not known yet.
- *
- * @param options by their names without dashes; a switch has an empty value
+ * A fault as written on the command line or in a script: {@code delay leader / rest 100ms, for 15s}. Roles are not resolved yet.
+ * @param options keyed by name without dashes; a boolean flag has an empty value
  */
 public record Wish(
         Kind kind,
@@ -32,7 +30,9 @@ public record Wish(
                     "[\\s,]+(?:--|(?=(?:%s)(?:[\\s,]|$)))".formatted(String.join("|", OPTIONS)));
     private static final Pattern AMOUNT = Pattern.compile("(?<=^|\\s)[-+]?\\d\\S*");
 
-    /** Reads one; throws {@link Misspoken} when it is none. */
+    /**
+ * Parses a spec; throws {@link Misspoken} if it is invalid.
+ */
     public static Wish parse(String text) {
         var parts = List.of(OPTION.split(text.strip().toLowerCase(Locale.ROOT), -1));
         var head = (parts.getFirst() + " ").split("\\s", 2);
@@ -79,7 +79,7 @@ public record Wish(
     private void check() {
         if (groups.isEmpty() == kind.needsNodes() || (groups.size() > 1 && !kind.isOfLinks())) {
             throw new Misspoken(
-                    "write it so: "
+                    "expected: "
                             + kind.usage()
                             + (kind.needsNodes()
                                     ? ", with names of nodes or " + String.join(", ", Cast.ROLES)
@@ -115,7 +115,9 @@ public record Wish(
                 millis("every", Measure.LENGTH).orElse(2_000L));
     }
 
-    /** After which it ends by itself. */
+    /**
+ * The time after which the fault expires.
+ */
     public Optional<Duration> length() {
         return millis("for", Measure.LENGTH).map(Duration::ofMillis);
     }
@@ -125,7 +127,9 @@ public record Wish(
                 .map(it -> (long) measure.read("--" + option, it));
     }
 
-    /** Whether it may take the quorum. */
+    /**
+ * Whether it may break the quorum.
+ */
     public boolean isForced() {
         return options.containsKey("force");
     }
@@ -134,7 +138,9 @@ public record Wish(
         return options.containsKey("clients");
     }
 
-    /** Whether it has to be known who leads. */
+    /**
+ * Whether resolving it requires the current leader.
+ */
     public boolean needsLeader() {
         return (kind.isOfLinks() && groups.isEmpty())
                 || groups.stream()
@@ -142,7 +148,9 @@ public record Wish(
                         .anyMatch(Set.of("leader", "follower", "followers")::contains);
     }
 
-    /** In words, with these nodes in the place of roles. */
+    /**
+ * Describes the fault, with these nodes in place of roles.
+ */
     String wordsFor(List<List<String>> nodes) {
         var words =
                 new ArrayList<>(

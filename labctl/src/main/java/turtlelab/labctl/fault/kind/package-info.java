@@ -1,5 +1,5 @@
 /**
- * Which faults there are, how they are written, and what they come to together. Touches nothing.
+ * The fault model: kinds, syntax and combined effect. It has no side effects.
  */
 @NullMarked
 package turtlelab.labctl.fault.kind;

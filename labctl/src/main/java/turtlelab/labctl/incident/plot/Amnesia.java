@@ -9,7 +9,9 @@ import turtlelab.labctl.fault.Kill;
 import turtlelab.labctl.fault.Pause;
 import turtlelab.labctl.incident.shop.Slip;
 
-/** A follower comes back with an older copy of its disk. */
+/**
+ * The {@code amnesia} scenario: a follower restarts with an older copy of its disk.
+ */
 final class Amnesia implements Plot {
     private static final String FORGETFUL = "member.txt";
 

@@ -7,7 +7,9 @@ import turtlelab.labctl.fault.Kill;
 import turtlelab.labctl.incident.shop.Store;
 import turtlelab.labctl.lab.action.Certify;
 
-/** All peer certificates expire, and then a follower restarts. */
+/**
+ * The {@code midnight} scenario: all peer certificates expire, and then a follower restarts.
+ */
 final class Midnight implements Plot {
     @Override
     public Scene stage(Stage stage) throws InterruptedException {

@@ -12,7 +12,9 @@ import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.incident.shop.Ledger;
 import turtlelab.labctl.render.Progress;
 
-/** The leader sits behind a slow link. */
+/**
+ * The {@code molasses} scenario: the leader's links have high latency.
+ */
 final class Molasses implements Plot {
     private static final Duration DELAY = Duration.ofMillis(75);
 
@@ -27,7 +29,7 @@ final class Molasses implements Plot {
 
     @Override
     public boolean shows(Scene scene) {
-        // By an order, since the pager tells how long the last one took.
+        // Probe with an order, since the pager shows the latency of the last one.
         var ledger = new Ledger(scene.books());
         return ledger.order(scene.other().name(), scene.store(scene.other()))
                 && ledger.orders().getLast().millis() >= DELAY.multipliedBy(4).toMillis()
@@ -40,7 +42,7 @@ final class Molasses implements Plot {
                 new Book(scene.lab().lodge()).climate().of(Kind.DELAY).findAny().isPresent(),
                 leads(scene)
                         ? "Writes are acknowledged, but they are as slow as before."
-                        : "That helps, but the cause is still there and can strike again.");
+                        : "That helps, but the cause is still there and the problem can recur.");
     }
 
     @Override

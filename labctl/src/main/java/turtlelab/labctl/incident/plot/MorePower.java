@@ -8,7 +8,9 @@ import turtlelab.labctl.lab.Bootstrap;
 import turtlelab.labctl.lab.NodeNumbers;
 import turtlelab.labctl.lab.look.Look;
 
-/** A fourth voter never starts, and one of the three loses its disk. */
+/**
+ * The {@code more-power} scenario: a fourth voter never starts, and one of the three loses its disk.
+ */
 final class MorePower implements Plot {
     @Override
     public Scene stage(Stage stage) throws InterruptedException {
@@ -40,7 +42,9 @@ final class MorePower implements Plot {
                 && look.reports().stream().filter(it -> it.status().isPresent()).count() == 2;
     }
 
-    /** With the quorum back, what is left is that every member be healthy. */
+    /**
+ * Once quorum is restored, the general check that every member is healthy suffices.
+ */
     @Override
     public Optional<String> unrepaired(Scene scene) {
         return Optional.empty();

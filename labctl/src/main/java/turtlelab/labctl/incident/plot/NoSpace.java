@@ -6,12 +6,16 @@ import java.util.stream.Stream;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.setting.Settings;
 
-/** Old values of one key fill the quota. */
+/**
+ * The {@code no-space} scenario: old revisions of one key fill the quota.
+ */
 final class NoSpace implements Plot {
     private static final String QUOTA = "8M";
     private static final int REPORT_BYTES = 1_000_000;
 
-    /** That of the first report, which three orders come before. */
+    /**
+ * The revision of the first report, which follows three orders.
+ */
     private static final long EARLY_REVISION = 5;
 
     @Override

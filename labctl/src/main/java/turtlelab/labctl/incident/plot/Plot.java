@@ -3,9 +3,13 @@ package turtlelab.labctl.incident.plot;
 import java.util.List;
 import java.util.Optional;
 
-/** What makes one incident real. */
+/**
+ * A scenario that reproduces one incident on real nodes.
+ */
 public interface Plot {
-    /** The plot of the catalogue's incident of this name. */
+    /**
+ * The scenario of the catalog's incident with this name.
+ */
     static Plot of(String name) {
         return switch (name) {
             case "two-truths" -> new TwoTruths();
@@ -16,28 +20,35 @@ public interface Plot {
             case "time-travel" -> new TimeTravel();
             case "yesterday" -> new Yesterday();
             case "molasses" -> new Molasses();
-            default -> throw new IllegalArgumentException("no plot for " + name);
+            default -> throw new IllegalArgumentException("no scenario for " + name);
         };
     }
 
-    /** Raises the lab and brings it into trouble. */
+    /**
+ * Creates the lab and causes the failure.
+ */
     Scene stage(Stage stage) throws InterruptedException;
 
-    /** Whether it loses acknowledged orders itself, which is then not the learner's doing. */
+    /**
+ * Whether the scenario itself loses acknowledged orders, which is not held against the learner.
+ */
     default boolean losesOrders() {
         return false;
     }
 
-    /** Whether the trouble can be seen from outside, as the pager tells it. */
+    /**
+ * Whether the symptoms that the pager describes are visible from outside.
+ */
     boolean shows(Scene scene) throws InterruptedException;
 
     /**
-     * Asked while writes are acknowledged.
-     *
-     * @return a sentence that does not name the cause; empty when that is repaired
-     */
+ * Checks the root cause; called only while writes succeed.
+ * @return a sentence that does not reveal the cause; empty if it is repaired
+ */
     Optional<String> unrepaired(Scene scene) throws InterruptedException;
 
-    /** The commands that repair it from here, without {@code labctl}; blanks part their words. */
+    /**
+ * The commands that repair the current state, as space-separated arguments of {@code labctl}.
+ */
     List<String> solution(Scene scene) throws InterruptedException;
 }

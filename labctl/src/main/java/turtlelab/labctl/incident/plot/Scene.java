@@ -13,17 +13,18 @@ import turtlelab.labctl.incident.shop.Store;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * A lab in an incident.
- *
- * @param books the folder of the shop's ledger and cache
- * @param node the one that the incident is about
- * @param other the one that the canary begins with
+ * The lab of an incident and the nodes involved.
+ * @param books the directory of the shop's order log and cache
+ * @param node the node that the incident is about
+ * @param other the node that the canary uses first
  */
 public record Scene(LiveLab lab, Path books, NodeSpec node, NodeSpec other) {
     private static final String NODE = "node";
     private static final String OTHER = "other";
 
-    /** The one that has this cast; empty when the lab has lost one of its nodes. */
+    /**
+ * Restores a context from its roles; empty if the lab no longer has one of the nodes.
+ */
     public static Optional<Scene> of(LiveLab lab, Path books, Map<String, String> cast) {
         var nodes = lab.lab().nodes();
         Function<String, Optional<NodeSpec>> actor =
@@ -32,7 +33,9 @@ public record Scene(LiveLab lab, Path books, NodeSpec node, NodeSpec other) {
                 .flatMap(node -> actor.apply(OTHER).map(it -> new Scene(lab, books, node, it)));
     }
 
-    /** The names for the incident's texts. */
+    /**
+ * The placeholder values for the incident's texts.
+ */
     public Map<String, String> cast() {
         return Map.of(NODE, node.name(), OTHER, other.name(), "url", lab.endpoint(node));
     }
@@ -53,14 +56,18 @@ public record Scene(LiveLab lab, Path books, NodeSpec node, NodeSpec other) {
         return lab.lastLogLines(at, 200).stream().anyMatch(it -> it.contains(words));
     }
 
-    /** The commands that give this node the acknowledged orders that it lacks. */
+    /**
+ * The commands that write the acknowledged orders missing on this node.
+ */
     Stream<String> reorders(NodeSpec at) {
         var put = "ctl --endpoints %s put %s %s";
         return store(at).lacks(new Ledger(books).orders()).orElse(List.of()).stream()
                 .map(it -> put.formatted(lab.endpoint(at), it.key(), it.value()));
     }
 
-    /** The sentence, where the condition holds. */
+    /**
+ * Returns the sentence if the condition holds.
+ */
     static Optional<String> objection(boolean holds, String sentence) {
         return holds ? Optional.of(sentence) : Optional.empty();
     }

@@ -17,7 +17,9 @@ import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.render.Progress;
 
-/** Where a plot is played: a lab of three turtles that is not raised yet, and what plots share. */
+/**
+ * A helper that scenarios use to create and prepare a lab of three turtles.
+ */
 public final class Stage {
     static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -29,10 +31,9 @@ public final class Stage {
     private final RandomGenerator chance;
 
     /**
-     * A stage for one play.
-     *
-     * @param books the folder of the shop's ledger and cache
-     */
+ * Creates a helper for one run.
+ * @param books the directory of the shop's order log and cache
+ */
     public Stage(LiveLab planned, Path books, Verbs verbs, RandomGenerator chance) {
         this.planned = planned;
         this.books = books;
@@ -41,7 +42,9 @@ public final class Stage {
         this.chance = chance;
     }
 
-    /** Something that is asked until it holds. */
+    /**
+ * A condition that is polled until it holds.
+ */
     public interface Condition {
         boolean holds() throws InterruptedException;
     }
@@ -50,18 +53,24 @@ public final class Stage {
         return books;
     }
 
-    /** The lab as a plot wants it, not raised. */
+    /**
+ * The lab with a scenario's changes, not yet created.
+ */
     LiveLab plan(UnaryOperator<Lab> change) {
         return planned.meant(change.apply(planned.lab()));
     }
 
-    /** Raises it in silence: what is done to it is the secret. */
+    /**
+ * Creates the lab without progress output, which would reveal the cause.
+ */
     LiveLab raise(LiveLab lab) throws InterruptedException {
         new Up(lab, Progress.silent(), LIMIT).run(Relayed.PEERS);
         return lab;
     }
 
-    /** A healthy lab with some orders. Its node is a follower by chance; the other leads. */
+    /**
+ * Creates a healthy lab with some orders. The context's node is a random follower; the other is the leader.
+ */
     Scene healthy(UnaryOperator<Lab> change) throws InterruptedException {
         var lab = raise(plan(change));
         var leader = Look.settled(lab, LIMIT).leader().orElseThrow(() -> failed("a leader")).node();
@@ -81,7 +90,9 @@ public final class Stage {
         await("`labctl " + String.join(" ", words) + "`", () -> verbs.run(List.of(words)) == 0);
     }
 
-    /** Waits for it, or fails in its name. */
+    /**
+ * Waits for the condition; on timeout, fails with its description.
+ */
     public void await(String what, Condition condition) throws InterruptedException {
         var deadline = Deadline.in(LIMIT.dividedBy(2), planned.time());
         while (!condition.holds()) {
@@ -95,7 +106,7 @@ public final class Stage {
     private static LabFailure failed(String what) {
         return new LabFailure(
                 LabFailure.Kind.UNAVAILABLE,
-                "staging has failed for want of %s: see `labctl doctor`, and repeat this"
+                "incident setup timed out waiting for %s: see `labctl doctor`, and retry"
                         .formatted(what));
     }
 }

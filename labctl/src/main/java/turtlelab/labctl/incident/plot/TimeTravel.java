@@ -11,11 +11,15 @@ import turtlelab.labctl.fault.kind.Wish;
 import turtlelab.labctl.incident.shop.Store;
 import turtlelab.labctl.render.Progress;
 
-/** A follower's wall clock is ahead, and a session is written through it. */
+/**
+ * The {@code time-travel} scenario: a follower's wall clock is ahead, and a session is written through it.
+ */
 final class TimeTravel implements Plot {
     private static final Duration TTL = Duration.ofSeconds(60);
 
-    /** Far less than the fault, and more than a slow answer. */
+    /**
+ * Far less than the injected offset, and more than a slow response takes.
+ */
     private static final Duration TOLERANCE = Duration.ofSeconds(30);
 
     private static final List<String> CUSTOMERS = List.of("4f1c", "9b27", "e06a");

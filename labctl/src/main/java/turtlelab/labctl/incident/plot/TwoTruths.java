@@ -8,7 +8,9 @@ import turtlelab.labctl.lab.look.Look;
 import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.lab.room.Room;
 
-/** The first node knows of no other founder, and founds a cluster of its own. */
+/**
+ * The {@code two-truths} scenario: the first node lists no other initial member, and bootstraps its own cluster.
+ */
 final class TwoTruths implements Plot {
     @Override
     public Scene stage(Stage stage) throws InterruptedException {

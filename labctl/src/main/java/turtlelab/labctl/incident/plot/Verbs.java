@@ -2,8 +2,12 @@ package turtlelab.labctl.incident.plot;
 
 import java.util.List;
 
-/** The way to labctl's own verbs, at the incident's lab. */
+/**
+ * A callback that runs labctl commands against the incident's lab.
+ */
 public interface Verbs {
-    /** Runs the words behind {@code labctl}; returns the exit code. */
+    /**
+ * Runs {@code labctl} with these arguments; returns the exit code.
+ */
     int run(List<String> words);
 }

@@ -13,9 +13,13 @@ import turtlelab.labctl.lab.action.Down;
 import turtlelab.labctl.lab.action.Restore;
 import turtlelab.labctl.render.Progress;
 
-/** A cluster is restored from an old snapshot, under a client that has seen later revisions. */
+/**
+ * The {@code yesterday} scenario: a cluster is restored from an old snapshot while a client has seen later revisions.
+ */
 final class Yesterday implements Plot {
-    /** The canary needs over eight minutes, more than par, to make as many. */
+    /**
+ * The canary needs over eight minutes, longer than the par time, to reach this revision.
+ */
     private static final int REVISIONS_OF_TODAY = 1_000;
 
     private static final int WRITERS = 10;
@@ -34,7 +38,9 @@ final class Yesterday implements Plot {
         return scene;
     }
 
-    /** Yesterday until the snapshot, and today until the night; one node is enough for that. */
+    /**
+ * Writes the history before and after the snapshot; one node is enough for that.
+ */
     private static void live(Stage stage, LiveLab lab, Path snapshot) throws InterruptedException {
         var node = lab.lab().nodes().getFirst();
         var store = new Store(lab.client(node));

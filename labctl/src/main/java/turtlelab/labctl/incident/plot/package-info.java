@@ -1,4 +1,6 @@
-/** How each incident is brought about, recognized and repaired on real nodes. */
+/**
+ * Scenarios that set up, detect and repair each incident on real nodes.
+ */
 @NullMarked
 package turtlelab.labctl.incident.plot;
 

@@ -10,8 +10,7 @@ import turtlelab.join.text.WholeFile;
 import turtlelab.labctl.client.KeyChanges;
 
 /**
- * The shop's copy of the price, kept as many real clients keep theirs: read once, then watched from
- * the last revision that was seen, whichever cluster answers.
+ * The shop's cache of the price. Like many real clients it reads once and then watches from the last seen revision, whichever cluster responds.
  */
 public final class Cache {
     private static final Pattern MEMORY = Pattern.compile("(?s)([0-9]{1,18}) ([0-9]{1,18}) (.*)");
@@ -21,18 +20,21 @@ public final class Cache {
     private Optional<Thread> watch = Optional.empty();
 
     /**
-     * What the shop believes.
-     *
-     * @param restarted the revision of the last request for a restart that it has obeyed
-     */
+ * The cached state.
+ * @param restarted the revision of the last restart request that was handled
+ */
     public record Memory(long revision, long restarted, String price) {}
 
-    /** The one in this folder. */
+    /**
+ * Uses the cache file in this directory.
+ */
     public Cache(Path folder) {
         file = folder.resolve("cache.txt");
     }
 
-    /** Empty where the shop has no cache. */
+    /**
+ * The cached state; empty if the shop has no cache.
+ */
     public Optional<Memory> memory() {
         return Slip.read(file).map(MEMORY::matcher).filter(Matcher::matches).map(Cache::memory);
     }
@@ -42,14 +44,18 @@ public final class Cache {
                 Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), parts.group(3));
     }
 
-    /** Reads the price, as at the shop's start; returns whether the node has answered. */
+    /**
+ * Reads the price, as at the shop's start; returns whether the node responded.
+ */
     public boolean fill(Store store, long restarted) {
         var price = store.read(Store.PRICE);
         price.ifPresent(it -> remember(new Memory(it.revision(), restarted, it.value())));
         return price.isPresent();
     }
 
-    /** Restarts when somebody has asked for it, and watches anew where the watch has ended. */
+    /**
+ * Reloads the price if a restart was requested, and reopens the watch if it has closed.
+ */
     void keepUp(Store store) throws InterruptedException {
         var memory = memory();
         if (memory.isEmpty()) {

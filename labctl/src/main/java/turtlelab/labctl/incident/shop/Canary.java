@@ -9,8 +9,7 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The shop's process: it orders twice a second. Like most clients it stays with one node until that
- * fails. It ends when its time is over, or its {@link Perch} is gone.
+ * The shop's client process, which places two orders a second. Like most clients it uses one node until that fails. It exits when its lifetime is over or the directory of its {@link Perch} is removed.
  */
 public final class Canary {
     private static final Duration ROUND = Duration.ofMillis(500);
@@ -28,7 +27,9 @@ public final class Canary {
         this.node = node;
     }
 
-    /** Takes the lab's folder, that of its books, its first node, and its seconds of life. */
+    /**
+ * Arguments: the lab directory, the shop directory, the first node, and the lifetime in seconds.
+ */
     public static void main(String[] words) throws InterruptedException {
         var folder = new LabFolder(Path.of(words[0]));
         var lab = LiveLab.on(folder.raised().orElseThrow(), folder);

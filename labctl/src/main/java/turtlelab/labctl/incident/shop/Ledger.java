@@ -10,12 +10,16 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import turtlelab.labctl.fault.Book;
 
-/** The file of acknowledged orders, a line each. One process writes it at a time. */
+/**
+ * The file of acknowledged orders, one per line. Only one process writes it at a time.
+ */
 public final class Ledger {
     private final Path file;
     private int last = -1;
 
-    /** The one in this folder. */
+    /**
+ * Uses the log in this directory.
+ */
     public Ledger(Path folder) {
         file = folder.resolve("orders.txt");
     }
@@ -24,16 +28,17 @@ public final class Ledger {
         return file;
     }
 
-    /** The oldest first. */
+    /**
+ * All orders, oldest first.
+ */
     public List<Order> orders() {
         return Slip.read(file).orElse("").lines().flatMap(it -> Order.parse(it).stream()).toList();
     }
 
     /**
-     * Places the next order. One without an answer keeps its number for the next try.
-     *
-     * @return whether the node has acknowledged it
-     */
+ * Places the next order. An unacknowledged order keeps its number for the retry.
+ * @return whether the node acknowledged it
+ */
     public boolean order(String node, Store store) {
         if (last < 0) {
             last = orders().stream().mapToInt(Order::number).max().orElse(0);

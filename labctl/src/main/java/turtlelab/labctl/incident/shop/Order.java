@@ -10,10 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A write that was acknowledged.
- *
- * @param at milliseconds of the wall clock
- * @param millis how long it took
+ * An acknowledged write of the shop.
+ * @param at wall-clock time in milliseconds
+ * @param millis its latency
  */
 public record Order(int number, long at, String node, long millis) {
     public static final String PREFIX = "orders/";
@@ -46,7 +45,9 @@ public record Order(int number, long at, String node, long millis) {
         return "%s %s %s %s %sms".formatted(key(), value(), Instant.ofEpochMilli(at), node, millis);
     }
 
-    /** Empty for a line that is being written, or is none of ours. */
+    /**
+ * Empty for a partly written or malformed line.
+ */
     static Optional<Order> parse(String line) {
         var parts = LINE.matcher(line);
         try {

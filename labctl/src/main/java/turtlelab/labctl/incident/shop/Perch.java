@@ -16,7 +16,9 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Lodge;
 import turtlelab.labctl.lab.background.OwnJava;
 
-/** The canary's folder and process. It is in the warden's lodge, so it goes with the lab. */
+/**
+ * A handle to the canary's process and directory. The directory is inside the fault daemon's, so it is removed with the lab.
+ */
 public final class Perch {
     private static final Duration WAKING = Duration.ofSeconds(60);
     private static final Duration ENDING = Duration.ofSeconds(10);
@@ -31,10 +33,9 @@ public final class Perch {
     }
 
     /**
-     * Starts the canary unless it runs, and returns when it is about to order.
-     *
-     * @param books the folder of its ledger and cache
-     */
+ * Starts the canary unless it is running, and waits until it is ready.
+ * @param books the directory of its order log and cache
+ */
     public void summon(Path books, String firstNode, Duration life) throws InterruptedException {
         if (isTaken()) {
             return;
@@ -59,7 +60,9 @@ public final class Perch {
         return canary().process().isPresent();
     }
 
-    /** Ends the canary. */
+    /**
+ * Kills the canary and removes its directory.
+ */
     public void dismiss() throws InterruptedException {
         canary().process()
                 .flatMap(it -> ProcessHandle.of(it.pid()))

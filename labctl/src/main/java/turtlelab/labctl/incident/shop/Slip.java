@@ -9,11 +9,15 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** A small file that one process writes while others read it. */
+/**
+ * A reader of small files that one process writes while others read them.
+ */
 public final class Slip {
     private Slip() {}
 
-    /** Its text, if it is there. */
+    /**
+ * The file's text, if it exists.
+ */
     public static Optional<String> read(Path file) {
         try {
             return Optional.of(new String(Files.readAllBytes(file), UTF_8));

@@ -12,18 +12,26 @@ import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
-/** The shop's keys at one node. */
+/**
+ * A client for the shop's keys on one node.
+ */
 public record Store(NodeClient node) {
-    /** What the shop reads once and then watches. */
+    /**
+ * The key that the shop reads once and then watches.
+ */
     public static final String PRICE = "shop/price";
 
     /** Any write to it restarts the shop. */
     public static final String RESTART = "shop/restart";
 
-    /** Where its sessions are, in the v2 API. */
+    /**
+ * The v2 directory of the shop's sessions.
+ */
     public static final String SESSIONS = "/sessions";
 
-    /** A value, empty where there is none; the revision of its last change, and of the store. */
+    /**
+ * A value (empty if absent), its mod revision, and the store's revision.
+ */
     public record Reading(String value, long changed, long revision) {}
 
     /** Whether the write was acknowledged. */
@@ -43,7 +51,9 @@ public record Store(NodeClient node) {
                 answer.path("header").path("revision").asLong());
     }
 
-    /** Those of these orders that it does not have, by a linearizable read. */
+    /**
+ * Which of these orders the node lacks, by a linearizable read.
+ */
     public Optional<List<Order>> lacks(List<Order> orders) {
         var range = Map.of("key", encoded(Order.PREFIX), "range_end", encoded(end(Order.PREFIX)));
         return node.call("/v3/kv/range", range, Store::values)
@@ -59,7 +69,9 @@ public record Store(NodeClient node) {
         return values;
     }
 
-    /** How many keys begin so, by its own copy. */
+    /**
+ * The number of keys with this prefix, by a serializable read.
+ */
     public Optional<Long> count(String prefix) {
         var range =
                 Map.of(
@@ -74,7 +86,9 @@ public record Store(NodeClient node) {
         return node.call("/v3/kv/range", range, it -> it.path("count").asLong()).found();
     }
 
-    /** Whether it says that the history of this revision is gone. */
+    /**
+ * Whether the node reports this revision as compacted.
+ */
     public boolean hasCompacted(long revision) {
         var range = Map.of("key", encoded(PRICE), "revision", revision);
         return node.call("/v3/kv/range", range, _ -> true) instanceof Answer.Missing<?>(var why)

@@ -1,4 +1,6 @@
-/** The client that suffers an incident: a shop whose canary knows what was acknowledged. */
+/**
+ * The client affected by an incident: a shop whose canary records every acknowledged write.
+ */
 @NullMarked
 package turtlelab.labctl.incident.shop;
 

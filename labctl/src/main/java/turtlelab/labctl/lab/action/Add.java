@@ -19,23 +19,24 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Grows a cluster by one node: makes it known as a member, then creates and starts it. As a learner
- * it gets its vote when it has caught up, and nobody notices; one that never gets so far is removed
- * again. A voter counts in the quorum before it helps it, so a cluster that could not bear that is
- * left alone.
+ * An action that grows a cluster by one node: it adds the member, then creates and starts the node. A learner is promoted once it has caught up, and removed if it never does. A voter counts towards quorum before it runs, so it is refused if the cluster could not tolerate that.
  */
 public final class Add {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Of the log of a node that is removed again. */
+    /**
+ * Log lines saved from a node that is rolled back.
+ */
     private static final int KEPT_LINES = 10_000;
 
     private final LiveLab lab;
     private final Progress progress;
     private final Manner manner;
 
-    /** A growth of a lab, in a manner. */
+    /**
+ * Creates the action with these options.
+ */
     public Add(LiveLab lab, Progress progress, Manner manner) {
         this.lab = lab;
         this.progress = progress;
@@ -43,15 +44,16 @@ public final class Add {
     }
 
     /**
-     * How to grow.
-     *
-     * @param learner whether the newcomer gets its vote only when it has caught up
-     * @param hesitation between making it known and starting it, as people hesitate
-     * @param limit of the start, and of catching up
-     */
+ * Options for adding a node.
+ * @param learner whether the node is promoted to voter only after it has caught up
+ * @param hesitation delay between adding the member and starting it
+ * @param limit timeout for the start and for catching up
+ */
     public record Manner(boolean learner, Duration hesitation, Duration limit) {
 
-        /** Without a vote at first, and at once. */
+        /**
+ * Adds a learner, without a start delay.
+ */
         public static Manner learnerFirst(Duration limit) {
             return new Manner(true, Duration.ZERO, limit);
         }
@@ -63,7 +65,7 @@ public final class Add {
      * @throws LabFailure when the name is taken, the cluster is not healthy, or it refuses
      */
     public NodeSpec run(String name) throws InterruptedException {
-        lab.lodge().requireFullSpeed("a newcomer would not catch up in time");
+        lab.lodge().requireFullSpeed("a new member would not catch up in time");
         var nodes = lab.lab().nodes();
         if (nodes.stream().anyMatch(node -> node.name().equals(name))) {
             throw new LabFailure(
@@ -94,7 +96,7 @@ public final class Add {
             new Start(lab, progress, manner.limit()).run(List.of(node));
             if (manner.learner()) {
                 joining.promote(member, manner.limit());
-                progress.stage(name, "has its vote");
+                progress.stage(name, "promoted to voter");
             }
         } catch (LabFailure e) {
             throw manner.learner() ? takeBack(client, member, node, e) : e;
@@ -103,10 +105,9 @@ public final class Add {
     }
 
     /**
-     * A learner that does not come does no harm; but only one at a time may be on its way.
-     *
-     * @return why, naming its log where that is kept
-     */
+ * Removes a learner that failed to join, since only one learner is allowed at a time.
+ * @return the failure, pointing to the saved log
+ */
     private LabFailure takeBack(NodeClient client, Member member, NodeSpec node, LabFailure why)
             throws InterruptedException {
         try {
@@ -115,7 +116,7 @@ public final class Add {
             var gone = lab.driver().place(node).log().toString();
             var kept = lab.folder().keepLog(node.name(), lab.lastLogLines(node, KEPT_LINES));
             lab.forget(node);
-            progress.note("%s is no member any more, and has been removed".formatted(node.name()));
+            progress.note("%s has been removed from the cluster and the lab".formatted(node.name()));
             var text =
                     String.valueOf(why.getMessage())
                             .replace(gone, kept.toString())
@@ -127,7 +128,9 @@ public final class Add {
         }
     }
 
-    /** Asks the guard; and etcd refuses on its own while any member is down. */
+    /**
+ * Consults the quorum guard. etcd itself also refuses while any member is down.
+ */
     private void check(Look look, Membership membership) {
         var voters =
                 membership.count(

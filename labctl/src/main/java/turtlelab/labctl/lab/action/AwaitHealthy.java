@@ -19,10 +19,7 @@ import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Waits until nodes are healthy. A node that says so has read with the consent of a leader, and has
- * told the cluster its name. All are asked twice, so that each has read behind what the first round
- * found: now every one knows the names of all. Gives up at the deadline, and at once when a daemon
- * dies.
+ * A poller that waits until nodes are healthy. A healthy node has served a linearizable read and published its name. Two healthy rounds are required, so that every node knows all names. It fails at the deadline, or at once when a daemon dies.
  */
 public final class AwaitHealthy {
 
@@ -47,12 +44,9 @@ public final class AwaitHealthy {
     }
 
     /**
-     * Waits for these nodes, which must have been launched. One that ends because it is no member
-     * of the others' cluster is named with the cure, and the others are waited for.
-     *
-     * @throws LabFailure when one dies, or they are not healthy in time; says why and where the
-     *     logs lie
-     */
+ * Waits for these launched nodes. A node that exits because it is not a member is reported with the fix, and the wait continues for the others.
+ * @throws LabFailure if one dies or they are not healthy in time, with the reason and the log locations
+ */
     public void of(List<NodeSpec> nodes) throws InterruptedException {
         var deadline = Deadline.in(limit, lab.time());
         var awaited = nodes;
@@ -81,13 +75,17 @@ public final class AwaitHealthy {
         }
     }
 
-    /** Whether all answer, and the rest would take minutes, or for ever. */
+    /**
+ * Whether all nodes respond but time is slowed, so an election could take indefinitely long.
+ */
     private boolean isSlowed(Look look) {
         return look.reports().stream().allMatch(it -> ANSWERING.contains(it.health()))
                 && lab.lodge().pace() != Pace.FULL;
     }
 
-    /** A lone node is healthy without it, and an etcd that joins gives up at the first refusal. */
+    /**
+ * A single node is healthy without the relay, but a joining etcd gives up on the first refused connection.
+ */
     private void awaitRelay(NodeSpec node) throws InterruptedException {
         var address = lab.driver().place(node).address();
         BooleanSupplier isOver =
@@ -97,16 +95,14 @@ public final class AwaitHealthy {
         if (!Deadline.in(limit, lab.time()).await(SHORTEST, isOver)) {
             throw new LabFailure(
                     LabFailure.Kind.UNAVAILABLE,
-                    "the relay does not open the peers' port of %s: see %s"
+                    "the relay did not open the peer port of %s: see %s"
                             .formatted(node.name(), lab.lodge().log()));
         }
     }
 
     /**
-     * A look over ssh takes processor time from starting daemons, so machines get a pause of the
-     * same length. Elsewhere a look is long only because a node held its answer until it had a
-     * leader.
-     */
+ * A probe over ssh takes CPU from starting daemons, so machines get a pause as long as the probe. Elsewhere a probe is slow only because the node held its response until it had a leader.
+ */
     static Duration pause(Duration look, boolean atMachines) {
         if (!atMachines || look.compareTo(SHORTEST) < 0) {
             return SHORTEST;
@@ -115,9 +111,8 @@ public final class AwaitHealthy {
     }
 
     /**
-     * Where all answer well it is looked at the daemons, too, if somebody else could answer, on the
-     * address of a daemon that died for that.
-     */
+ * If all report healthy, also checks their processes: another process may be responding on the address of a daemon that failed to bind it.
+ */
     private Look look(List<NodeSpec> nodes) throws InterruptedException {
         var words = Look.atWords(lab, nodes);
         boolean certain = !words.allHealthy() || lab.driver().keepsAddresses();
@@ -127,9 +122,9 @@ public final class AwaitHealthy {
     private void tell(NodeReport report) {
         var name = report.node().name();
         switch (report.health()) {
-            case STOPPED, UNPROVISIONED, REMOVED -> progress.stage(name, "has ended");
+            case STOPPED, UNPROVISIONED, REMOVED -> progress.stage(name, "exited");
             case HEALTHY -> progress.stage(name, "healthy");
-            case UNHEALTHY -> progress.stage(name, "answers, waits for a leader");
+            case UNHEALTHY -> progress.stage(name, "waiting for a leader");
             case CORRUPT ->
                     throw new LabFailure(
                             LabFailure.Kind.UNHEALTHY, name + " runs, but " + report.reason());
@@ -138,7 +133,9 @@ public final class AwaitHealthy {
         }
     }
 
-    /** Those that have not ended; only nodes that are no members may. */
+    /**
+ * The nodes that have not exited; an exit is tolerated only for non-members.
+ */
     private List<NodeSpec> living(Look look) {
         var living = new ArrayList<NodeSpec>();
         var ended = new ArrayList<NodeSpec>();
@@ -168,7 +165,7 @@ public final class AwaitHealthy {
                                 node.name(),
                                 Membership.cure(lab, node).orElse("try `labctl doctor`"),
                                 log,
-                                lines.isEmpty() ? "  (without a word of this start)" : lines));
+                                lines.isEmpty() ? "  (no output since this start)" : lines));
     }
 
     private LabFailure late(Look look) {
@@ -183,7 +180,9 @@ public final class AwaitHealthy {
                         .formatted(limit.toSeconds(), shortage(look), why));
     }
 
-    /** Members that are no nodes of the lab count, too, and nobody here starts them. */
+    /**
+ * Members outside the lab count towards quorum too, and labctl does not start them.
+ */
     private String shortage(Look look) {
         var answering =
                 look.reports().stream()

@@ -11,9 +11,13 @@ import turtlelab.labctl.cert.Inspection;
 import turtlelab.labctl.cert.NodePapers;
 import turtlelab.labctl.lab.LiveLab;
 
-/** What is done to all certificates of a lab, raised or only planned. */
+/**
+ * The operations on all certificates of an existing or planned lab.
+ */
 public record Certify(LiveLab lab) {
-    /** Nodes first. */
+    /**
+ * All certificate subjects, nodes first.
+ */
     public List<Bearer> bearers() {
         if (!lab.authority().exists()) {
             throw new LabFailure(
@@ -27,7 +31,9 @@ public record Certify(LiveLab lab) {
                 .toList();
     }
 
-    /** Those that these words mean. */
+    /**
+ * The subjects that match these names.
+ */
     public List<Bearer> named(List<String> words) {
         var all = bearers();
         for (var word : words) {
@@ -40,14 +46,18 @@ public record Certify(LiveLab lab) {
         return all.stream().filter(it -> words.stream().anyMatch(it::isMeantBy)).toList();
     }
 
-    /** To all nodes that can be reached; fails afterwards for the others. */
+    /**
+ * Installs the certificates on all reachable nodes, then fails if any was unreachable.
+ */
     public void deliver() throws InterruptedException {
         if (isSecured()) {
             InParallel.forEach(nodes().toList(), NodePapers::deliver);
         }
     }
 
-    /** The authority's own, the nodes' as they have them, and the clients'. */
+    /**
+ * Inspects the CA certificate, the certificates installed on the nodes, and the clients'.
+ */
     public List<Inspection> inspect() {
         var authority = lab.authority();
         var kept = bearers().stream().filter(it -> !isSecured() || it.hosts().isEmpty());

@@ -8,14 +8,18 @@ import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 
-/** Back to nothing: stops every node and removes all that {@link Up} made. Safe to repeat. */
+/**
+ * An idempotent action that stops every node and removes everything that {@link Up} created.
+ */
 public final class Down {
 
     private final LiveLab lab;
     private final Progress progress;
     private final Duration limit;
 
-    /** A descent that gives daemons this long to end before it kills them. */
+    /**
+ * Creates the action; daemons that do not exit within the timeout are killed.
+ */
     public Down(LiveLab lab, Progress progress, Duration limit) {
         this.lab = lab;
         this.progress = progress;
@@ -34,7 +38,9 @@ public final class Down {
         lab.folder().forget();
     }
 
-    /** The nodes whose machines can be asked; the daemons of others end with their machines. */
+    /**
+ * The nodes with reachable machines; the other daemons are destroyed with their machines.
+ */
     private List<NodeSpec> answering() throws InterruptedException {
         var nodes = lab.lab().nodes();
         var answers = InParallel.map(nodes, this::answers);
@@ -46,7 +52,7 @@ public final class Down {
             var _ = lab.process(node);
             return true;
         } catch (MachineLost _) {
-            progress.stage(node.name(), "does not answer");
+            progress.stage(node.name(), "unreachable");
             return false;
         }
     }

@@ -11,17 +11,15 @@ import turtlelab.labctl.lab.NodeConf;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Starts a survivor with {@code --force-new-cluster}, and takes the flag out of its settings again:
- * at a later start it would tear the cluster apart.
+ * An action that starts a survivor with {@code --force-new-cluster} and then removes the flag from its settings, since it would split the cluster at a later start.
  */
 public record GoOnAlone(LiveLab lab, Progress progress, Duration limit) {
     private static final String FLAG = "ETCD_FORCE_NEW_CLUSTER";
 
     /**
-     * Starts the one node, and waits until it serves.
-     *
-     * @throws LabFailure when these are several, or a node of the lab still runs
-     */
+ * Starts the single node and waits until it is healthy.
+ * @throws LabFailure if several nodes are given, or a node of the lab is still running
+ */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         if (nodes.size() != 1) {
             throw new LabFailure(

@@ -14,13 +14,17 @@ import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Makes nodes members of a running cluster, by the word of one of its members. */
+/**
+ * A helper that adds, promotes and removes members through one member of a running cluster.
+ */
 record Joining(LiveLab lab, NodeClient client, boolean learner) {
 
     private static final Duration PATIENCE = Duration.ofSeconds(10);
     private static final Duration PAUSE = Duration.ofMillis(500);
 
-    /** Asks again for a while: etcd refuses until all members have been connected for 5 s. */
+    /**
+ * Retries, because etcd refuses until all members have been connected for 5 s.
+ */
     Member add(NodeSpec node) throws InterruptedException {
         var peerUrl = lab.urls(node).peer();
         var answer = new AtomicReference<Answer<Member>>(ask(peerUrl));
@@ -46,7 +50,9 @@ record Joining(LiveLab lab, NodeClient client, boolean learner) {
                 .findFirst();
     }
 
-    /** Takes a member out, for which etcd too wants all to have been connected for a while. */
+    /**
+ * Removes a member; retries, because etcd again requires all members to have been connected for a while.
+ */
     void remove(Member member) throws InterruptedException {
         var answer = new AtomicReference<>(client.removeMember(member.id()));
         boolean gone =
@@ -67,7 +73,9 @@ record Joining(LiveLab lab, NodeClient client, boolean learner) {
                 .anyMatch(it -> it.stream().noneMatch(one -> one.id().equals(member.id())));
     }
 
-    /** The leader says no until the learner has caught up. */
+    /**
+ * The leader refuses until the learner has caught up.
+ */
     void promote(Member member, Duration limit) throws InterruptedException {
         if (!Deadline.in(limit, lab.time()).await(PAUSE, () -> hasItsVote(member))) {
             throw new LabFailure(
@@ -77,14 +85,18 @@ record Joining(LiveLab lab, NodeClient client, boolean learner) {
         }
     }
 
-    /** Asks for it; an answer that was lost may have been yes. */
+    /**
+ * Also checks the learner list, since the response to an earlier promotion may have been lost.
+ */
     private boolean hasItsVote(Member member) {
         return client.promoteMember(member.id()).found().isPresent()
                 || client.learners().found().stream()
                         .anyMatch(it -> it.stream().noneMatch(one -> one.id().equals(member.id())));
     }
 
-    /** Everybody whom this node joins, itself among them, as its settings want it. */
+    /**
+ * The initial-cluster value for this joining node, including itself.
+ */
     String cluster(NodeSpec node) {
         var own = lab.urls(node).peer();
         var known =

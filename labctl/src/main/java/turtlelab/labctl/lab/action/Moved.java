@@ -10,10 +10,14 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 
-/** Tells whose folder was moved or copied which data its nodes go on with. */
+/**
+ * A notice of which data the nodes will use after the lab directory was moved or copied.
+ */
 record Moved(LiveLab lab, Progress progress) {
 
-    /** Says it before nodes start, where there is anything to say; some may run already. */
+    /**
+ * Prints the notice, if any, before nodes start; some may be running already.
+ */
     void tell(Collection<NodeSpec> running) {
         Origin.of(lab.folder().path()).ifPresent(origin -> tell(origin, running));
     }
@@ -26,14 +30,14 @@ record Moved(LiveLab lab, Progress progress) {
                             .formatted(then));
             return;
         }
-        progress.note("this lab was %s before: it goes on with its data here".formatted(then));
+        progress.note("this lab was moved from %s: it continues with its data here".formatted(then));
         if (lab.lab().nodes().stream().anyMatch(node -> isLeft(then, node))) {
-            progress.note("what its nodes have written to %s since stays there".formatted(then));
+            progress.note("data written to %s since the move stays there".formatted(then));
         }
         if (!running.isEmpty()) {
             var names = running.stream().map(NodeSpec::name).sorted();
             progress.note(
-                    "started before that: %s. Let them find their files again: `labctl restart`"
+                    "started before the move: %s. To switch to the new path, run `labctl restart`"
                             .formatted(names.collect(Collectors.joining(", "))));
         }
     }

@@ -15,15 +15,15 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Gives a node a new life in its cluster: the member goes for ever, its data are wiped, and it
- * comes again as a learner that gets its vote when it has caught up. Whether it runs, is dead or
- * has lost its disk makes no difference. Safe to repeat: what was broken off goes on.
+ * An action that replaces a node: it removes the member, wipes its data, adds it as a learner and promotes it once it has caught up. The node may be running, dead or without its disk. Repeating it resumes an interrupted replacement.
  */
 public final class Replace {
 
     private static final Duration ENDING = Duration.ofSeconds(10);
 
-    /** An alarm about nobody's data in particular. */
+    /**
+ * The member ID of an alarm that names no member.
+ */
     private static final String NOBODY = "0";
 
     private final LiveLab lab;
@@ -31,10 +31,9 @@ public final class Replace {
     private final Duration limit;
 
     /**
-     * A replacement.
-     *
-     * @param limit of the start, and of catching up
-     */
+ * Creates the action.
+ * @param limit timeout for the start and for catching up
+ */
     public Replace(LiveLab lab, Progress progress, Duration limit) {
         this.lab = lab;
         this.progress = progress;
@@ -50,7 +49,7 @@ public final class Replace {
     public void run(NodeSpec node) throws InterruptedException {
         requireFullSpeed(node);
         var look = Look.settled(lab);
-        new Room(lab).checkIdle(List.of(node)); // before the member goes
+        new Room(lab).checkIdle(List.of(node)); // before the member is removed
         var joining = new Joining(lab, lab.client(witness(look, node)), true);
         remove(joining, look, node);
         try {
@@ -59,18 +58,20 @@ public final class Replace {
             progress.stage(node.name(), "learner added");
             begin(node, joining.cluster(node));
             joining.promote(learner, limit);
-            progress.stage(node.name(), "has its vote");
+            progress.stage(node.name(), "promoted to voter");
             new AwaitHealthy(lab, progress, limit).of(members(look, node));
         } catch (LabFailure e) {
             throw new LabFailure(
                     e.kind(),
-                    "%s%n`labctl replace %s` goes on from here."
+                    "%s%n`labctl replace %s` resumes from here."
                             .formatted(e.getMessage(), node.name()),
                     e);
         }
     }
 
-    /** Replaces several. All go first: a cluster takes no new member while it misses an old one. */
+    /**
+ * Replaces several nodes. All are removed first, since a cluster accepts no new member while another is down.
+ */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         nodes.forEach(this::requireFullSpeed);
         for (var node : nodes.stream().skip(1).toList()) {
@@ -83,10 +84,12 @@ public final class Replace {
     }
 
     private void requireFullSpeed(NodeSpec node) {
-        lab.lodge().requireFullSpeed("`labctl replace " + node.name() + "` would not end in time");
+        lab.lodge().requireFullSpeed("`labctl replace " + node.name() + "` would time out");
     }
 
-    /** Another member that takes part, the leader if that is another. */
+    /**
+ * Another active member, preferably the leader.
+ */
     private static NodeSpec witness(Look look, NodeSpec node) {
         return look.leader().stream()
                 .filter(report -> !report.node().equals(node))
@@ -107,7 +110,9 @@ public final class Replace {
         return look.reports().stream().filter(report -> !report.node().equals(node)).toList();
     }
 
-    /** The member goes, and with it what the cluster knows against its data. */
+    /**
+ * Removes the member and disarms its corruption alarm.
+ */
     private void remove(Joining joining, Look look, NodeSpec node) throws InterruptedException {
         var client = joining.client();
         var membership = Membership.require(lab, witness(look, node));
@@ -118,7 +123,7 @@ public final class Replace {
                 check(look, node, membership);
             }
             joining.remove(member);
-            progress.stage(node.name(), "no member any more");
+            progress.stage(node.name(), "member removed");
             client.disarmCorrupt(member.id());
         }
         client.disarmCorrupt(NOBODY);
@@ -139,7 +144,9 @@ public final class Replace {
         }
     }
 
-    /** A machine that is gone has no daemon either; its place is made anew. */
+    /**
+ * A lost machine has no daemon to stop; it is recreated later.
+ */
     private void end(NodeSpec node) throws InterruptedException {
         try {
             new Stop(lab, progress, ENDING).runOrKill(List.of(node));
@@ -156,7 +163,9 @@ public final class Replace {
         new Start(lab, progress, limit).run(List.of(node));
     }
 
-    /** Those that took part before, and the one that is back. */
+    /**
+ * The previously active members and the replaced node.
+ */
     private static List<NodeSpec> members(Look look, NodeSpec node) {
         return look.reports().stream()
                 .filter(report -> report.takesPart() || report.node().equals(node))

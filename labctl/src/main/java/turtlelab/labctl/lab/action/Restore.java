@@ -19,8 +19,7 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Gives the nodes of a lab that is not raised yet the data of a snapshot; {@link Up} then finds
- * them. All get theirs or none: a node that began empty among restored ones would never notice.
+ * An action that restores a snapshot into the data dirs of a new lab, which {@link Up} then starts. It restores all nodes or none: a node that started empty among restored ones would never notice.
  */
 public final class Restore {
     private final LiveLab lab;
@@ -77,7 +76,7 @@ public final class Restore {
         }
         if (lab.folder().isRecorded()) {
             throw refused(
-                    "a lab stands here: remove it with `labctl down`, or take another --seat");
+                    "a lab exists here: remove it with `labctl down`, or take another --seat");
         }
         for (var node : nodes) {
             if (Files.exists(data(node))) {
@@ -112,6 +111,6 @@ public final class Restore {
     }
 
     static LabFailure refused(String why) {
-        return new LabFailure(LabFailure.Kind.REFUSED, "--from begins a new lab, and " + why);
+        return new LabFailure(LabFailure.Kind.REFUSED, "--from creates a new lab, and " + why);
     }
 }

@@ -17,26 +17,25 @@ import turtlelab.drivers.exec.Output;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
-/** The programs that look into a snapshot and restore it: only an engine knows its own files. */
+/**
+ * A wrapper around the engine's own tools for checking and restoring a snapshot.
+ */
 record SnapshotTool(LiveLab lab, Path file) {
     private static final Duration LIMIT = Duration.ofHours(1);
     private static final int BLOCK = 512;
     private static final int CHECKSUM = 32;
 
     /**
-     * Has all of the file checked; by turtled for etcd too, whose tools end in a panic or not at
-     * all on some damage. Gives the warnings.
-     *
-     * @throws LabFailure with the reason, when it is refused
-     */
+ * Verifies the whole file and returns the warnings. Uses turtled for etcd too, whose tools panic or hang on some corruption.
+ * @throws LabFailure with the reason, if the file is rejected
+ */
     List<String> check() {
         var isEtcd = lab.lab().engine() == Engine.ETCD;
         var turtled = isEtcd ? lab.programs().ownDaemon() : Optional.of(program());
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
             throw failure(
-                    ("etcd cannot read %s. If an earlier build of turtled saved it, raise a lab"
-                                    + " of turtled from it and save it anew")
+                    ("etcd cannot read %s. If an earlier build of turtled saved it, create a turtled lab from it and save it again")
                             .formatted(file));
         }
         return warnings.lines().toList();
@@ -49,7 +48,9 @@ record SnapshotTool(LiveLab lab, Path file) {
         expect(run(program(), "restore", all));
     }
 
-    /** The database of a stopped etcd has none. A snapshot that was cut lacks pages, too. */
+    /**
+ * The database of a stopped etcd has no checksum. A truncated snapshot also lacks pages.
+ */
     private boolean hasChecksum() {
         try {
             return Files.size(file) % BLOCK == CHECKSUM;
@@ -83,7 +84,9 @@ record SnapshotTool(LiveLab lab, Path file) {
         return new LocalShell(LIMIT).run(Command.of(words).with(environment));
     }
 
-    /** What it has said to people. */
+    /**
+ * Requires success and returns stderr.
+ */
     private static String expect(Output output) {
         if (!output.succeeded()) {
             var said = output.err().isBlank() ? output.out() : output.err();

@@ -20,12 +20,13 @@ import turtlelab.labctl.render.Progress;
  */
 public final class SpareLab implements AutoCloseable {
 
-    /** How the names of their folders begin, among the machine's temporary ones. */
+    /**
+ * The name prefix of their temporary directories.
+ */
     public static final String FOLDER = "labctl-spare-";
 
     private static final String BROKEN_OFF =
-            "labctl: broken off: removing its labs. Ctrl-C again leaves them running; `labctl down"
-                    + " --lab FOLDER/lab.yaml` removes one, its FOLDER is "
+            "labctl: interrupted: removing its labs. Ctrl-C again leaves them running; `labctl down --lab FOLDER/lab.yaml` removes one, its FOLDER is "
                     + Path.of(System.getProperty("java.io.tmpdir"), FOLDER + "*");
 
     private static final Duration STOP_LIMIT = Duration.ofSeconds(20);
@@ -41,11 +42,10 @@ public final class SpareLab implements AutoCloseable {
     }
 
     /**
-     * A lab of which nothing runs yet.
-     *
-     * @param heap Java heap of each turtled
-     * @param count how many nodes it has, named after what they run
-     */
+ * Allocates a lab without starting it.
+ * @param heap Java heap of each turtled
+ * @param count the number of nodes, which are named after the engine
+ */
     public static SpareLab open(Engine engine, String heap, int count) {
         var net = SpareNet.take();
         try {
@@ -66,17 +66,15 @@ public final class SpareLab implements AutoCloseable {
     }
 
     /**
-     * From now until what it returns is closed, Ctrl-C interrupts the calling thread, which is to
-     * close its labs, and says so.
-     */
+ * Until the result is closed, Ctrl-C prints a notice and interrupts the calling thread, which must close its labs.
+ */
     public static CtrlC closedAtCtrlC(Progress progress) {
         return CtrlC.interruptsThisThread(() -> progress.note(BROKEN_OFF));
     }
 
     /**
-     * Takes the lab down to the end, also when the thread was interrupted. Nobody needs its data,
-     * so its daemons are killed: in good order a last one would wait for the others.
-     */
+ * Destroys the lab, even if the thread was interrupted. The daemons are killed: the data is not needed, and in a graceful stop the last one would wait for the others.
+ */
     @Override
     public void close() {
         boolean interrupted = Thread.interrupted();

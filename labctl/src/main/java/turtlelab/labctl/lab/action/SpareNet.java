@@ -14,11 +14,8 @@ import turtlelab.labctl.lab.Ports;
 import turtlelab.labctl.lab.room.Loopback;
 
 /**
- * 256 loopback addresses that nobody else has until this is closed. Whoever holds them listens on
- * the first one, so that two programs never choose the same, and one that is killed gives them
- * back.
- *
- * @param prefix the first three numbers of the addresses with their dots
+ * A block of 256 loopback addresses, reserved until closed. The owner listens on the first address, so two programs never choose the same block and a killed one releases it.
+ * @param prefix the first three octets, with a trailing dot
  */
 record SpareNet(String prefix, ServerSocket held) implements AutoCloseable {
 
@@ -28,24 +25,29 @@ record SpareNet(String prefix, ServerSocket held) implements AutoCloseable {
     private static final int HOLDER = 1;
     private static final int FIRST_NODE = 2;
 
-    /** For the largest lab that is raised so, and one that joins it. */
+    /**
+ * Enough for the largest temporary lab plus one joining node.
+ */
     private static final int LAST_NODE = 9;
 
     /**
-     * Takes one.
-     *
-     * @throws LabFailure when there is none
-     */
+ * Reserves a free subnet.
+ * @throws LabFailure if there is none
+ */
     static SpareNet take() {
         return among(ALL);
     }
 
-    /** The first of these that nobody holds, and where nobody listens on a node's ports. */
+    /**
+ * Reserves the first of these that is unreserved and has no listener on a node's ports.
+ */
     static SpareNet among(List<String> prefixes) {
         return among(prefixes, Loopback.ofThisMachine());
     }
 
-    /** The same on a machine with these addresses: a Mac has none of them until it is told. */
+    /**
+ * The same with these loopback addresses; macOS has none of them until they are configured.
+ */
     static SpareNet among(List<String> prefixes, Loopback loopback) {
         var net = prefixes.stream().flatMap(prefix -> hold(prefix).stream()).findFirst();
         if (net.isEmpty()) {
@@ -62,8 +64,7 @@ record SpareNet(String prefix, ServerSocket held) implements AutoCloseable {
     private static LabFailure none() {
         return new LabFailure(
                 LabFailure.Kind.CONFIGURATION,
-                ("no loopback network is free for a lab beside yours: somebody listens on port %d"
-                                + " or %d of every address")
+                ("no loopback network is free for a temporary lab: port %d or %d is in use on every address")
                         .formatted(Ports.STANDARD.client(), Ports.STANDARD.peer()));
     }
 
@@ -97,7 +98,7 @@ record SpareNet(String prefix, ServerSocket held) implements AutoCloseable {
             try {
                 socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
                 return Optional.of(socket);
-            } catch (IOException _) { // somebody else does
+            } catch (IOException _) { // in use
                 socket.close();
                 return Optional.empty();
             }
@@ -114,7 +115,9 @@ record SpareNet(String prefix, ServerSocket held) implements AutoCloseable {
         }
     }
 
-    /** So many nodes of this network, named as the word says. */
+    /**
+ * This many nodes on the subnet, numbered with the given name prefix.
+ */
     List<NodeSpec> nodes(String word, int count) {
         return IntStream.range(0, count)
                 .mapToObj(i -> node(word + (i + 1), prefix + (FIRST_NODE + i)))

@@ -19,9 +19,7 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Starts nodes, all at once, and only when every node of the lab is provisioned: no daemon runs
- * while another's machine is still in the making, and none stays when one cannot be started. Safe
- * to repeat.
+ * An idempotent action that starts nodes concurrently, once every node of the lab is provisioned. If one cannot be launched, the others that it launched are stopped.
  */
 public final class Start {
 
@@ -32,10 +30,9 @@ public final class Start {
     private final Duration limit;
 
     /**
-     * A start that may take this long.
-     *
-     * @param limit until the cluster must be healthy
-     */
+ * Creates the action.
+ * @param limit timeout for the cluster to become healthy
+ */
     public Start(LiveLab lab, Progress progress, Duration limit) {
         this.lab = lab;
         this.progress = progress;
@@ -43,12 +40,9 @@ public final class Start {
     }
 
     /**
-     * Starts those of these nodes that do not run, and waits until they are healthy, or, where too
-     * few members run for a quorum, until that is known.
-     *
-     * @throws LabFailure when a node is not provisioned, is paused, has no room on this machine,
-     *     dies or is not healthy in time
-     */
+ * Starts those of these nodes that are not running, and waits until they are healthy or known to lack a quorum.
+ * @throws LabFailure if a node is not provisioned, is paused, fails the preflight checks, dies or is not healthy in time
+ */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         var standing = lookAtMachines();
         checkAllProvisioned(standing);
@@ -81,7 +75,9 @@ public final class Start {
         }
     }
 
-    /** Once: each look at a machine costs it what its daemon needs to start. */
+    /**
+ * Probes only once, since each probe takes resources from a starting daemon.
+ */
     private Map<NodeSpec, Standing> lookAtMachines() throws InterruptedException {
         var standing = new ConcurrentHashMap<NodeSpec, Standing>();
         InParallel.forEach(
@@ -155,7 +151,9 @@ public final class Start {
         }
     }
 
-    /** Those that run now: that were launched, or were found and take part. */
+    /**
+ * The nodes that were just launched, or were already running and are not paused.
+ */
     private List<NodeSpec> running(List<NodeSpec> launched, Map<NodeSpec, NodeProcess> found) {
         return lab.lab().nodes().stream()
                 .filter(node -> launched.contains(node) || takesPart(found.get(node)))

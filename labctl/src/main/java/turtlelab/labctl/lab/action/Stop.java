@@ -11,19 +11,25 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Signal;
 import turtlelab.labctl.render.Progress;
 
-/** Ends daemons in order (SIGTERM), all at once, within a bound. Safe to repeat. */
+/**
+ * An idempotent action that stops daemons gracefully (SIGTERM) and concurrently, with a timeout.
+ */
 public final class Stop {
 
     private static final Duration PAUSE = Duration.ofMillis(20);
 
-    /** What is killed is gone as soon as the kernel has time, whatever the limit for SIGTERM. */
+    /**
+ * The wait after SIGKILL, independent of the SIGTERM timeout.
+ */
     private static final Duration GONE_WITHIN = Duration.ofSeconds(10);
 
     private final LiveLab lab;
     private final Progress progress;
     private final Duration limit;
 
-    /** A stop that waits this long for daemons to end. */
+    /**
+ * Creates an action that waits this long for daemons to exit.
+ */
     public Stop(LiveLab lab, Progress progress, Duration limit) {
         this.lab = lab;
         this.progress = progress;
@@ -31,10 +37,9 @@ public final class Stop {
     }
 
     /**
-     * Stops these nodes and waits until they have ended.
-     *
-     * @throws LabFailure when some still run at the deadline
-     */
+ * Stops these nodes and waits until they have exited.
+ * @throws LabFailure if some are still running at the deadline
+ */
     public void run(List<NodeSpec> nodes) throws InterruptedException {
         var stubborn = stop(nodes);
         if (!stubborn.isEmpty()) {
@@ -46,7 +51,9 @@ public final class Stop {
         }
     }
 
-    /** Stops these nodes; those that do not end in time are killed. */
+    /**
+ * Stops these nodes and kills those that do not exit in time.
+ */
     public void runOrKill(List<NodeSpec> nodes) throws InterruptedException {
         var stubborn = stop(nodes);
         var left = stubborn.stream().filter(node -> !kill(node)).toList();
@@ -67,7 +74,7 @@ public final class Stop {
             progress.stage(node.name(), "not running");
             return true;
         }
-        lab.signal(node, Signal.CONT); // a paused daemon hears SIGTERM only when it goes on
+        lab.signal(node, Signal.CONT); // a paused daemon handles SIGTERM only once resumed
         progress.stage(node.name(), "stopping");
         boolean ended = ends(node, limit);
         progress.stage(node.name(), ended ? "stopped" : "still running");

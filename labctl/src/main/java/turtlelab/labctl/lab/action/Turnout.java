@@ -11,8 +11,7 @@ import turtlelab.labctl.lab.look.Membership;
 import turtlelab.labctl.render.Progress;
 
 /**
- * Whether nodes that were started can elect a leader. The cluster's members count, not the lab's
- * nodes: after {@code --force-new-cluster} one node is all there is.
+ * A check of whether the started nodes can elect a leader. It counts the cluster's members, not the lab's nodes: after {@code --force-new-cluster} there is only one.
  */
 record Turnout(LiveLab lab, Progress progress) {
 
@@ -20,11 +19,10 @@ record Turnout(LiveLab lab, Progress progress) {
     private static final Duration PAUSE = Duration.ofMillis(50);
 
     /**
-     * Asks those that run, as soon as one can tell, and says how many are missing.
-     *
-     * @param launched of which one may die at once
-     * @return whether to wait for a leader, or for what is told of one that has died
-     */
+ * Gets the membership from the first running node that responds, and reports a missing quorum.
+ * @param launched the nodes just started, which may die immediately
+ * @return whether to wait, either for a leader or for the diagnosis of a dead node
+ */
     boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running)
             throws InterruptedException {
         if (running.size() == lab.lab().nodes().size()) {

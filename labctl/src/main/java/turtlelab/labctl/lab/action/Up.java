@@ -13,8 +13,7 @@ import turtlelab.labctl.lab.room.Room;
 import turtlelab.labctl.render.Progress;
 
 /**
- * From nothing to a healthy cluster: look for room, prepare, record, create, provision, start. Safe
- * to repeat; a first one that fails before any node has its place leaves nothing behind.
+ * An idempotent action that brings up a healthy cluster: preflight, prepare, record, create, provision, start. A first run that fails before any node is created leaves nothing behind.
  */
 public final class Up {
 
@@ -22,20 +21,26 @@ public final class Up {
     private final Progress progress;
     private final Duration limit;
 
-    /** An ascent whose last step, the start, may take this long. */
+    /**
+ * Creates the action with this timeout for the start.
+ */
     public Up(LiveLab lab, Progress progress, Duration limit) {
         this.lab = lab;
         this.progress = progress;
         this.limit = limit;
     }
 
-    /** Raises the whole lab; what is there already stays as it is. */
+    /**
+ * Creates and starts the whole lab; existing parts are left unchanged.
+ */
     public void run() throws InterruptedException {
         provide();
         start();
     }
 
-    /** The same for a lab whose links are to be broken, where its driver has a relay. */
+    /**
+ * The same with relayed links for fault injection, if the driver has a relay.
+ */
     public void run(Relayed relayed) throws InterruptedException {
         provide();
         if (lab.driver().capabilities().contains(Capability.RELAY)) {
@@ -60,7 +65,9 @@ public final class Up {
         new Start(lab, progress, limit).run(lab.lab().nodes());
     }
 
-    /** Where places cannot be had nothing stays that was not there before. */
+    /**
+ * Rolls back if the nodes cannot be created.
+ */
     private List<NodeSpec> createOrUndo() throws InterruptedException {
         try {
             return create();
@@ -70,7 +77,9 @@ public final class Up {
         }
     }
 
-    /** Machines of which some could be made stay recorded: the next ascent goes on with them. */
+    /**
+ * Partly created machines stay recorded, so that the next run continues with them.
+ */
     private void undo(RuntimeException why) {
         try {
             if (!lab.driver().findsNodes()) {
@@ -91,7 +100,9 @@ public final class Up {
         return missing;
     }
 
-    /** Not ready to start, or nobody can say, since the machine does not answer. */
+    /**
+ * The nodes that are unprovisioned or whose machines are unreachable.
+ */
     private List<NodeSpec> missing() throws InterruptedException {
         var nodes = lab.lab().nodes();
         var ready = InParallel.map(nodes, this::isReady);

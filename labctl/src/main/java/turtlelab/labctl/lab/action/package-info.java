@@ -1,4 +1,6 @@
-/** What is done to a lab as a whole, each a visible list of steps that is safe to repeat. */
+/**
+ * Actions on a whole lab, each an idempotent sequence of steps.
+ */
 @NullMarked
 package turtlelab.labctl.lab.action;
 

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import turtlelab.drivers.exec.Command;
 
-/** A small second Java with the classes of this labctl, for work that outlasts a command. */
+/**
+ * A builder of commands for a small JVM with labctl's classes, for work that outlives a command.
+ */
 public final class OwnJava {
     private static final List<String> JAVA =
             List.of(
@@ -24,15 +26,16 @@ public final class OwnJava {
                     "-Djava.locale.providers=SPI",
                     "--enable-native-access=ALL-UNNAMED");
 
-    /** Flags of this Java that let another one start from the same cache. */
+    /**
+ * The flags of this JVM that let the child use the same AOT cache.
+ */
     private static final Pattern CACHE =
             Pattern.compile(
                     "-XX:(AOTCache=|\\+UnlockDiagnostic|ArchiveRelocation|-AOT\\w+Caching).*");
 
     /**
-     * The system property by which a program that has labctl's classes in it, and so no cache for
-     * them, names {@code labctl/bin/launch}.
-     */
+ * The system property with the path of {@code labctl/bin/launch}, set by programs that embed labctl's classes and so have no cache for them.
+ */
     private static final String LAUNCHER = "labctl.ownJava";
 
     private OwnJava() {}
@@ -50,7 +53,7 @@ public final class OwnJava {
                         .map(it -> Path.of(it).toAbsolutePath().toString())
                         .collect(Collectors.joining(File.pathSeparator)));
         environment.put(
-                "TURTLE_BUILD", "never"); // a node that it starts again is the one that was killed
+                "TURTLE_BUILD", "never"); // a restarted node must run the same build
         return Command.of(words).with(environment);
     }
 

@@ -16,9 +16,7 @@ import java.util.stream.Stream;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
- * The commands that labctl and its etcdctl have run at a lab while somebody wanted to know. Each
- * reader has a file of its own in {@code .lab-commands}, beside the lab's folder, so that {@code
- * down} is noted too. While that folder is not there, nothing is noted.
+ * A log of the commands that labctl and its etcdctl ran against a lab. Each reader has its own file in {@code .lab-commands}, beside the lab's directory, so that {@code down} is logged too. Nothing is logged unless that directory exists.
  */
 public final class CommandLog {
     private static final long MOST_BYTES = 4 << 20;
@@ -26,12 +24,10 @@ public final class CommandLog {
     private final Path file;
 
     /**
-     * A command that has ended.
-     *
-     * @param at when it began, in milliseconds of the wall clock
-     * @param words those behind {@code labctl}, without {@code --seat} and passwords; those of
-     *     etcdctl begin with {@code ctl}
-     */
+ * A completed command.
+ * @param at its start, in wall-clock milliseconds
+ * @param words the arguments of {@code labctl}, without {@code --seat} and passwords; those of etcdctl begin with {@code ctl}
+ */
     public record Entry(long at, long millis, List<String> words, int exit) {}
 
     /** The log of one reader, such as {@code incident}. */
@@ -39,12 +35,16 @@ public final class CommandLog {
         file = folderOf(folder).resolve(reader + ".jsonl");
     }
 
-    /** Whether anybody wants to know; one look at a file. */
+    /**
+ * Whether any reader is registered; costs one file check.
+ */
     public static boolean isWanted(LabFolder folder) {
         return Files.isDirectory(folderOf(folder));
     }
 
-    /** Tells all readers; of one whose file is full, or has just gone, nothing more is noted. */
+    /**
+ * Appends the entry for all readers; a file that is full or was just removed gets nothing.
+ */
     public static void note(LabFolder folder, Entry entry) {
         try (var readers = Files.list(folderOf(folder))) {
             var line = Json.MAPPER.writeValueAsString(entry) + "\n";
@@ -54,11 +54,13 @@ public final class CommandLog {
                 }
             }
         } catch (IOException _) {
-            return; // switched off meanwhile, or no room: the command has ended as it has
+            return; // disabled meanwhile, or disk full: the command is unaffected
         }
     }
 
-    /** Begins anew, with no entry. */
+    /**
+ * Starts an empty log.
+ */
     public void switchOn() {
         try {
             Files.createDirectories(file.resolveSibling(""));
@@ -72,7 +74,9 @@ public final class CommandLog {
         return Files.exists(file);
     }
 
-    /** What was noted, in the order in which the commands ended. */
+    /**
+ * The entries, in order of completion.
+ */
     public List<Entry> entries() {
         try {
             return Files.readString(file).lines().flatMap(CommandLog::entry).toList();
@@ -83,13 +87,15 @@ public final class CommandLog {
         }
     }
 
-    /** Forgets the entries; the last reader takes the folder along. */
+    /**
+ * Deletes the log; the last reader also removes the directory.
+ */
     public void switchOff() {
         try {
             Files.deleteIfExists(file);
             Files.deleteIfExists(file.resolveSibling(""));
         } catch (DirectoryNotEmptyException _) {
-            return; // another reader goes on
+            return; // another reader remains
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -107,7 +113,9 @@ public final class CommandLog {
         return folder.path().resolveSibling(folder.path().getFileName() + "-commands");
     }
 
-    /** Loaded only when there is something to note. */
+    /**
+ * Loaded only when there is something to log.
+ */
     private static final class Json {
         static final JsonMapper MAPPER = new JsonMapper();
 

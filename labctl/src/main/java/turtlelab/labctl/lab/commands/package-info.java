@@ -1,4 +1,6 @@
-/** What was typed at a lab, noted for a lesson or an incident. */
+/**
+ * The log of commands run against a lab, used by lessons and incidents.
+ */
 @NullMarked
 package turtlelab.labctl.lab.commands;
 

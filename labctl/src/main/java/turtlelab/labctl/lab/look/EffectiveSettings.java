@@ -17,7 +17,9 @@ import turtlelab.labctl.lab.NodeConf;
  */
 public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
 
-    /** Those of the nodes that were looked at. */
+    /**
+ * The settings of the probed nodes.
+ */
     public static EffectiveSettings of(LiveLab lab, Look look) {
         var byNode = new LinkedHashMap<String, Map<String, String>>();
         for (var report : look.reports()) {

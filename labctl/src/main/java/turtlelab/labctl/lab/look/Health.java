@@ -2,23 +2,37 @@ package turtlelab.labctl.lab.look;
 
 import java.util.Locale;
 
-/** How a node is, seen from outside. */
+/**
+ * The health of a node, as observed from outside.
+ */
 public enum Health {
     /** Serves linearizable reads. */
     HEALTHY,
-    /** Answers, but cannot serve: no leader, no quorum, or an alarm. */
+    /**
+ * Responds, but cannot serve: no leader, no quorum, or an alarm.
+ */
     UNHEALTHY,
-    /** Its data differ from the others': it serves nobody until it is replaced. */
+    /**
+ * Its data differs from the others'; it serves no requests until it is replaced.
+ */
     CORRUPT,
-    /** The cluster goes on without it: it was removed from its members. */
+    /**
+ * It was removed from the cluster's membership.
+ */
     REMOVED,
-    /** Its daemon lives but does not answer. */
+    /**
+ * Its daemon runs but does not respond.
+ */
     UNREACHABLE,
-    /** Its daemon stands still after SIGSTOP. */
+    /**
+ * Its daemon is suspended by SIGSTOP.
+ */
     PAUSED,
     /** It has no daemon: never started, stopped, killed or died. */
     STOPPED,
-    /** It has not been made, or not to the end. */
+    /**
+ * It has not been fully provisioned.
+ */
     UNPROVISIONED;
 
     @Override

@@ -8,7 +8,9 @@ import turtlelab.join.base.Deadline;
 import turtlelab.join.base.InParallel;
 import turtlelab.labctl.lab.LiveLab;
 
-/** A look at several nodes at once. */
+/**
+ * The result of probing several nodes concurrently.
+ */
 public record Look(List<NodeReport> reports) {
 
     private static final Duration PAUSE = Duration.ofMillis(200);
@@ -18,17 +20,23 @@ public record Look(List<NodeReport> reports) {
         reports = List.copyOf(reports);
     }
 
-    /** Looks at all nodes of the lab. */
+    /**
+ * Probes all nodes of the lab.
+ */
     public static Look at(LiveLab lab) throws InterruptedException {
         return at(lab, lab.lab().nodes());
     }
 
-    /** Looks at these nodes. */
+    /**
+ * Probes these nodes.
+ */
     public static Look at(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
         return new Look(InParallel.map(nodes, node -> NodeReport.of(lab, node))).withRemoved(lab);
     }
 
-    /** Those that are not well are told apart by whether the cluster still counts on them. */
+    /**
+ * Marks unhealthy nodes that are no longer members.
+ */
     private Look withRemoved(LiveLab lab) {
         var witness = reports.stream().filter(NodeReport::isHealthy).findFirst();
         if (allHealthy() || witness.isEmpty()) {
@@ -39,12 +47,16 @@ public record Look(List<NodeReport> reports) {
                 .orElse(this);
     }
 
-    /** Looks again for some seconds, as an election takes, or nodes on a busy machine. */
+    /**
+ * Probes repeatedly for a few seconds, to allow for an election or a busy machine.
+ */
     public static Look settled(LiveLab lab) throws InterruptedException {
         return settled(lab, ELECTION);
     }
 
-    /** Looks again until somebody says that he leads, and all that run have answered. */
+    /**
+ * Probes until a node reports that it leads and all running nodes have responded.
+ */
     public static Look settled(LiveLab lab, Duration limit) throws InterruptedException {
         var deadline = Deadline.in(limit, lab.time());
         var look = at(lab);
@@ -56,14 +68,15 @@ public record Look(List<NodeReport> reports) {
     }
 
     /**
-     * Asks these nodes only whether they are well, which costs those that are starting least; of
-     * those that do not answer it is looked whether their daemons live.
-     */
+ * Queries only health, which is cheapest for starting nodes; checks the processes of those that do not respond.
+ */
     public static Look atWords(LiveLab lab, List<NodeSpec> nodes) throws InterruptedException {
         return new Look(InParallel.map(nodes, node -> NodeReport.ofWord(lab, node)));
     }
 
-    /** The same words, with all daemons looked for after all. */
+    /**
+ * The same reports, with every node's process checked.
+ */
     public Look withDaemons(LiveLab lab) throws InterruptedException {
         return new Look(InParallel.map(reports, report -> report.withDaemon(lab)));
     }
@@ -77,12 +90,16 @@ public record Look(List<NodeReport> reports) {
         return reports.stream().allMatch(NodeReport::isHealthy);
     }
 
-    /** Whether the cluster is well; nodes that it goes on without do not count. */
+    /**
+ * Whether all members are healthy; removed nodes are ignored.
+ */
     public boolean allMembersHealthy() {
         return !members().isEmpty() && members().stream().allMatch(NodeReport::isHealthy);
     }
 
-    /** The nodes that the cluster counts on, as far as anybody can tell. */
+    /**
+ * The nodes that are not known to be removed.
+ */
     public List<NodeReport> members() {
         return reports.stream().filter(report -> report.health() != Health.REMOVED).toList();
     }

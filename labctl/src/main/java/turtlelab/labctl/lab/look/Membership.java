@@ -16,8 +16,7 @@ import turtlelab.labctl.client.Answer;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * Who belongs to the cluster, as one of its members tells at its peer port: also before anybody
- * leads. A lab's nodes and its cluster's members are the same only until somebody changes one.
+ * The cluster's member list as one member reports it on its peer port, which works without a leader. It may differ from the lab's nodes.
  */
 public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
 
@@ -29,7 +28,9 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
         members = List.copyOf(members);
     }
 
-    /** As this node knows it; empty when it does not tell. */
+    /**
+ * The membership according to this node; empty if it does not report one.
+ */
     public static Optional<Membership> by(LiveLab lab, NodeSpec witness) {
         return port(lab, witness)
                 .members()
@@ -55,7 +56,9 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
         return new PeerPort(url, LIMIT, lab.tls(Bearer.VISITOR));
     }
 
-    /** That the node was founded apart from the witness; empty when it was not, or does not say. */
+    /**
+ * An error if the node's cluster ID differs from the source's; empty if equal or unknown.
+ */
     Optional<String> estrangement(NodeSpec node) {
         try {
             var its = port(lab, node).clusterId();
@@ -70,7 +73,9 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
         }
     }
 
-    /** What cures a node that another one knows a cluster without; empty when it is a member. */
+    /**
+ * The fix for a node that is missing from another node's member list; empty if it is a member.
+ */
     public static Optional<String> cure(LiveLab lab, NodeSpec node) {
         return lab.lab().nodes().stream()
                 .filter(other -> !other.equals(node))
@@ -86,10 +91,9 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
     }
 
     /**
-     * That too few members run for one of them to lead; empty when they are a quorum.
-     *
-     * @param running nodes of the lab; of members that are none it is asked whether they run
-     */
+ * A message if too few voters run to elect a leader; empty if they form a quorum.
+ * @param running the running nodes of the lab; members outside the lab are probed
+ */
     public Optional<String> shortage(List<NodeSpec> running) {
         return shortage(runningVoters(running).size(), voters().size());
     }
@@ -120,7 +124,9 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
         return new Voters(started, voters().size() - started, runningVoters(healthy).size());
     }
 
-    /** The same for so many that run, of so many that have a vote. */
+    /**
+ * The same for the given numbers of running and total voters.
+ */
     public static Optional<String> shortage(long up, int voters) {
         return up >= Voters.quorum(voters)
                 ? Optional.empty()
@@ -143,15 +149,19 @@ public record Membership(LiveLab lab, NodeSpec witness, List<Member> members) {
                                         .isPresent());
     }
 
-    /** By its name; one that has not told it yet is known by its URL, with address or host name. */
+    /**
+ * Matches by name; a member that has not published one matches by the address or host name in its URL.
+ */
     private boolean is(Member member, NodeSpec node) {
         return member.name().equals(node.name())
                 || member.peerUrls().contains(lab.urls(node).peer())
                 || member.peerUrls().stream().anyMatch(it -> it.contains("/" + node.name() + "."));
     }
 
-    /** What is wrong with a node that is no member, and what cures it. */
+    /**
+ * The error and the fix for a node that is not a member.
+ */
     static String complaint(NodeSpec node) {
-        return "it is no member of the cluster: run `labctl replace %s`".formatted(node.name());
+        return "it is not a member of the cluster: run `labctl replace %s`".formatted(node.name());
     }
 }

@@ -9,9 +9,8 @@ import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * What one look at a node showed.
- *
- * @param reason why it is not healthy, a phrase; empty when it is
+ * The result of probing one node.
+ * @param reason a phrase that says why it is not healthy; empty if it is
  */
 public record NodeReport(
         NodeSpec node,
@@ -20,10 +19,14 @@ public record NodeReport(
         Optional<NodeProcess> process,
         Optional<NodeStatus> status) {
 
-    /** What turtled says of its own data; while others' differ it says less. */
+    /**
+ * The prefix that turtled reports only when its own data is corrupt.
+ */
     private static final String CORRUPT = "ALARM CORRUPT: ";
 
-    /** Looks at the node now; takes at most some seconds, however it is. */
+    /**
+ * Probes the node; takes at most a few seconds in any state.
+ */
     public static NodeReport of(LiveLab lab, NodeSpec node) {
         try {
             return look(lab, node);
@@ -32,7 +35,9 @@ public record NodeReport(
         }
     }
 
-    /** Only whether it is well, by its own word; of one that says nothing, whether it runs. */
+    /**
+ * Queries only the node's health; if it does not respond, checks whether it runs.
+ */
     static NodeReport ofWord(LiveLab lab, NodeSpec node) {
         return switch (lab.client(node).complaintButOfSpace()) {
             case Answer.Given<String>(var words) ->
@@ -47,7 +52,9 @@ public record NodeReport(
         };
     }
 
-    /** The same, with its daemon looked for after all: another may answer in its place. */
+    /**
+ * The same report with the process checked, since another process may respond on its address.
+ */
     NodeReport withDaemon(LiveLab lab) {
         try {
             var process = lab.process(node);
@@ -58,7 +65,9 @@ public record NodeReport(
         }
     }
 
-    /** The same, unless it is not well because it is no member of the cluster. */
+    /**
+ * Reclassifies an unhealthy node that is not a member of the cluster.
+ */
     NodeReport amongst(Membership known) {
         return switch (health) {
             case STOPPED, UNREACHABLE, UNHEALTHY -> known.has(node) ? this : outside(known);
@@ -66,7 +75,9 @@ public record NodeReport(
         };
     }
 
-    /** A node of another cluster was never removed: the lab is split, and that is not well. */
+    /**
+ * A node of another cluster was never removed: the lab is split, which counts as unhealthy.
+ */
     private NodeReport outside(Membership known) {
         return process.flatMap(_ -> known.estrangement(node))
                 .map(why -> with(Health.UNHEALTHY, why))
@@ -141,7 +152,7 @@ public record NodeReport(
     }
 
     private static String corruption(NodeSpec node) {
-        return "its data differ from the others', and it serves nobody: run `labctl replace %s`"
+        return "its data differs from the others', and it rejects requests: run `labctl replace %s`"
                 .formatted(node.name());
     }
 
@@ -149,7 +160,9 @@ public record NodeReport(
         return new NodeReport(node, health, reason, Optional.empty(), Optional.empty());
     }
 
-    /** Whether no start and no waiting cures it, so that people must be told the reason. */
+    /**
+ * Whether neither starting nor waiting fixes it, so the user must see the reason.
+ */
     public boolean needsAHand() {
         return health == Health.CORRUPT
                 || health == Health.REMOVED
@@ -162,12 +175,16 @@ public record NodeReport(
         return health == Health.HEALTHY;
     }
 
-    /** Whether it takes part in what the cluster decides, be it healthy or not. */
+    /**
+ * Whether it participates in consensus, healthy or not.
+ */
     public boolean takesPart() {
         return status.filter(NodeStatus::knowsALeader).isPresent();
     }
 
-    /** Whether nobody can write until there is room, and somebody has ended the alarm. */
+    /**
+ * Whether writes are blocked until space is freed and the alarm is disarmed.
+ */
     public boolean isFull() {
         return status.filter(NodeStatus::isFull).isPresent();
     }

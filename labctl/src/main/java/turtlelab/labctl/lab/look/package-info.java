@@ -1,4 +1,6 @@
-/** What a look at a lab's nodes shows. */
+/**
+ * Status probes of a lab's nodes and their results.
+ */
 @NullMarked
 package turtlelab.labctl.lab.look;
 

@@ -9,19 +9,27 @@ import turtlelab.join.base.Deadline;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Relayed;
 
-/** Whether nodes that are processes of this machine can listen where they shall. */
+/**
+ * A check that local nodes can bind their addresses and ports.
+ */
 public record Addresses(LiveLab lab, Loopback loopback) {
 
-    /** A lab that is raised stays as it was raised, whatever its file says. */
+    /**
+ * Offered only for a new lab: an existing one ignores changes to its file.
+ */
     private static final String OTHERWISE =
             "take a free seat (--seat N), or choose other addresses or ports in lab.yaml";
 
-    /** On this machine as it is. */
+    /**
+ * Uses this machine's loopback addresses.
+ */
     public Addresses(LiveLab lab) {
         this(lab, Loopback.ofThisMachine());
     }
 
-    /** What was found about these nodes, of which none runs; nothing about those elsewhere. */
+    /**
+ * The findings for these stopped nodes; remote nodes are skipped.
+ */
     public List<Finding> findings(List<NodeSpec> nodes) {
         var here = nodes.stream().filter(this::isHere).toList();
         var lacking = loopback.lacking(here.stream().map(this::address).toList());
@@ -42,7 +50,9 @@ public record Addresses(LiveLab lab, Loopback loopback) {
         return lab.driver().place(node).address();
     }
 
-    /** Another labctl may have started the node meanwhile: then the port is in the right hands. */
+    /**
+ * A port in use is no problem if another labctl has started the node meanwhile.
+ */
     private Stream<Finding> doors(NodeSpec node) {
         var ports = lab.lab().ports();
         var otherwise = lab.folder().isRecorded() ? "" : OTHERWISE;
@@ -54,7 +64,9 @@ public record Addresses(LiveLab lab, Loopback loopback) {
                 .filter(it -> !it.isProblem() || lab.process(node).isEmpty());
     }
 
-    /** The relay lets go of a port a moment after the daemon behind it has ended. */
+    /**
+ * The relay releases a port shortly after its daemon has exited.
+ */
     private void awaitRelay(NodeSpec node, int port) {
         try {
             Deadline.in(Duration.ofSeconds(5), lab.time())

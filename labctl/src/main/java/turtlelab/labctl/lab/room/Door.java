@@ -5,17 +5,15 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A port of an address on which somebody wants to listen.
- *
- * @param owner who it will be
+ * A check that a port can be bound on an address.
+ * @param owner the name of the future listener
  */
 public record Door(String owner, String address, int port) {
 
     /**
-     * Whether it is free, and if not, who has it.
-     *
-     * @param otherwise what to do where its holder is to stay; may be empty
-     */
+ * Reports whether the port is free, or which process holds it.
+ * @param otherwise an alternative to stopping that process; may be empty
+ */
     public Finding look(String otherwise) {
         var what = "%s: %s:%d".formatted(owner, address, port);
         if (Loopback.canListen(address, port)) {

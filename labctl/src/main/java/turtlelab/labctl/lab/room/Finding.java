@@ -3,13 +3,14 @@ package turtlelab.labctl.lab.room;
 import java.util.Locale;
 
 /**
- * What one check found.
- *
- * @param cure what to do about it; empty when there is nothing to do
+ * The result of one check.
+ * @param cure the fix; empty if none is needed
  */
 public record Finding(Level level, String what, String cure) {
 
-    /** How bad it is. */
+    /**
+ * The severity.
+ */
     public enum Level {
         OK,
         /** Worth knowing; the lab works. */
@@ -23,17 +24,23 @@ public record Finding(Level level, String what, String cure) {
         }
     }
 
-    /** Something is as it should be. */
+    /**
+ * A passed check.
+ */
     public static Finding ok(String what) {
         return new Finding(Level.OK, what, "");
     }
 
-    /** Something that is worth knowing. */
+    /**
+ * An informational note.
+ */
     public static Finding note(String what, String cure) {
         return new Finding(Level.NOTE, what, cure);
     }
 
-    /** Something that keeps the lab from working. */
+    /**
+ * A problem that keeps the lab from working.
+ */
     public static Finding problem(String what, String cure) {
         return new Finding(Level.PROBLEM, what, cure);
     }

@@ -5,12 +5,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
-/** Files of {@code /proc} that are lines of a label and a number. */
+/**
+ * A parser of {@code /proc} files whose lines are a label and a number.
+ */
 public final class Labelled {
 
     private Labelled() {}
 
-    /** The first number behind this label; empty if there is none. */
+    /**
+ * The first number after this label; empty if there is none.
+ */
     public static OptionalLong number(Path file, String label) {
         try (var lines = Files.lines(file)) {
             return lines.filter(line -> line.startsWith(label))
@@ -18,7 +22,7 @@ public final class Labelled {
                     .filter(word -> word.matches("[0-9]{1,18}"))
                     .mapToLong(Long::parseLong)
                     .findFirst();
-        } catch (IOException _) { // not a Linux
+        } catch (IOException _) { // not Linux
             return OptionalLong.empty();
         }
     }

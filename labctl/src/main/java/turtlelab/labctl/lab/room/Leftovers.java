@@ -11,16 +11,16 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * Data that lie where new nodes shall live, though no lab is recorded that had them there. Nodes
- * that begin with data of one cluster go on with it, as after a snapshot was restored; together
- * with others they could never agree.
+ * A check for data in the directories of new nodes that no recorded lab owns. Data of a single cluster on all nodes is accepted, as after a snapshot restore; mixed data could never form a cluster.
  */
 public record Leftovers(LiveLab lab) {
 
     private static final String CLUSTER = "cluster ";
     private static final String NO_DATA = "";
 
-    /** What was found about those of these nodes that are new in the lab. */
+    /**
+ * The findings for those of these nodes that are new to the lab.
+ */
     public List<Finding> findings(List<NodeSpec> nodes) {
         var recorded = lab.folder().raised();
         var fresh =
@@ -41,8 +41,8 @@ public record Leftovers(LiveLab lab) {
     private Finding finding(NodeSpec node) {
         var data = data(node).toString();
         return Finding.problem(
-                "%s: data of another lab are in %s".formatted(node.name(), data),
-                "move them away, or remove them (%s)"
+                "%s: data of another lab is in %s".formatted(node.name(), data),
+                "move it away, or remove it (%s)"
                         .formatted(Command.of("rm", "-r", data).shown()));
     }
 
@@ -50,7 +50,9 @@ public record Leftovers(LiveLab lab) {
         return lab.driver().place(node).data();
     }
 
-    /** Which cluster the node's data are of; those of the real etcd do not tell in plain text. */
+    /**
+ * The cluster that the node's data belongs to; real etcd does not store it in plain text.
+ */
     private String cluster(NodeSpec node) {
         var member = data(node).resolve("member");
         if (!Files.isDirectory(member)) {

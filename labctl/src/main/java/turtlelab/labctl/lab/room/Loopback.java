@@ -10,10 +10,8 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * This machine's own addresses. Linux has all that begin with 127; a Mac has 127.0.0.1 and those
- * that it was given.
- *
- * @param has whether an address is one of them
+ * The loopback addresses of this machine. Linux has all of 127/8; macOS has 127.0.0.1 and its configured aliases.
+ * @param has whether an address is available
  */
 public record Loopback(boolean isMac, Predicate<String> has) {
 
@@ -25,22 +23,23 @@ public record Loopback(boolean isMac, Predicate<String> has) {
         return new Loopback(system.startsWith("Mac"), it -> canListen(it, ANY_PORT));
     }
 
-    /** Whether somebody who comes now can listen there. */
+    /**
+ * Whether the address and port can be bound now.
+ */
     public static boolean canListen(String address, int port) {
         try (var socket = new ServerSocket()) {
             socket.setReuseAddress(true);
             socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
             return true;
-        } catch (IOException _) { // somebody else does, or it is no address of this machine
+        } catch (IOException _) { // in use, or not an address of this machine
             return false;
         }
     }
 
     /**
-     * Goes on only where this machine has all of these addresses.
-     *
-     * @throws turtlelab.drivers.exec.LabFailure with the line that gives it those that it lacks
-     */
+ * Requires all of these addresses.
+ * @throws turtlelab.drivers.exec.LabFailure with the command that adds the missing ones
+ */
     public void check(List<String> addresses) {
         Room.refuse(lack(lacking(addresses)).stream().toList());
     }
@@ -50,7 +49,9 @@ public record Loopback(boolean isMac, Predicate<String> has) {
         return addresses.stream().filter(has.negate()).toList();
     }
 
-    /** That it lacks these, and the one line that gives it all of them; empty for none. */
+    /**
+ * A problem that lists the missing addresses and one command that adds them; empty for none.
+ */
     Optional<Finding> lack(List<String> addresses) {
         return addresses.isEmpty()
                 ? Optional.empty()

@@ -7,7 +7,9 @@ import turtlelab.drivers.exec.Command;
 import turtlelab.drivers.exec.CommandFailed;
 import turtlelab.drivers.exec.LocalShell;
 
-/** Who has a socket where there is no {@code /proc}, as on a Mac. */
+/**
+ * A lookup of socket owners with {@code lsof}, for systems without {@code /proc} such as macOS.
+ */
 final class Lsof {
 
     private static final Duration LIMIT = Duration.ofSeconds(5);
@@ -25,7 +27,7 @@ final class Lsof {
                     .filter(line -> line.matches("[0-9]{1,18}"))
                     .map(Long::valueOf)
                     .toList();
-        } catch (CommandFailed _) { // it is not there
+        } catch (CommandFailed _) { // lsof is not installed
             return List.of();
         }
     }

@@ -17,7 +17,9 @@ import turtlelab.labctl.lab.Seat;
  */
 record OtherLab(Path folder, Optional<Seat> seat) {
 
-    /** The one that has this process as a node, which then works in the node's folder. */
+    /**
+ * The lab that this process is a node of, found by its working directory.
+ */
     static Optional<OtherLab> with(long pid) {
         try {
             var home = Files.readSymbolicLink(Path.of("/proc/" + pid + "/cwd"));
@@ -32,7 +34,7 @@ record OtherLab(Path folder, Optional<Seat> seat) {
                     ? Optional.of(
                             new OtherLab(state.resolveSibling(""), new LabFolder(state).seat()))
                     : Optional.empty();
-        } catch (IOException _) { // another user's, or no Linux
+        } catch (IOException _) { // another user's process, or not Linux
             return Optional.empty();
         }
     }

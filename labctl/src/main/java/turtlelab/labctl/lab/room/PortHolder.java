@@ -4,16 +4,17 @@ import java.net.InetSocketAddress;
 import java.util.Optional;
 
 /**
- * Who listens on a port of this machine, as far as the system lets us see.
- *
+ * The process that listens on a local port, as far as the system reveals it.
  * @param name such as {@code process 4711 (turtled)}
- * @param cure how to get the port back
+ * @param cure how to free the port
  */
 record PortHolder(String name, String cure) {
 
     private static final String LISTENING = "0A";
 
-    /** Whoever listens there, on this address or on all. */
+    /**
+ * The listener on this address or on the wildcard address.
+ */
     static Optional<PortHolder> of(InetSocketAddress address) {
         if (!Sockets.areListed()) {
             return Lsof.pids(address, "LISTEN").stream()
@@ -32,13 +33,13 @@ record PortHolder(String name, String cure) {
                 .filter(it -> socket.isHeldBy(it.pid()))
                 .findFirst()
                 .map(PortHolder::of)
-                .orElseGet(() -> new PortHolder(stranger, "ask them to end it"));
+                .orElseGet(() -> new PortHolder(stranger, "ask them to stop it"));
     }
 
     private static PortHolder of(ProcessHandle process) {
         var name = "process %d (%s)".formatted(process.pid(), Program.of(process));
         return OtherLab.with(process.pid())
                 .map(lab -> new PortHolder(name + " of the lab in " + lab.folder(), lab.cure()))
-                .orElseGet(() -> new PortHolder(name, "end it (kill %d)".formatted(process.pid())));
+                .orElseGet(() -> new PortHolder(name, "stop it (kill %d)".formatted(process.pid())));
     }
 }

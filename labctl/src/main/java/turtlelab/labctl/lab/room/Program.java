@@ -3,7 +3,9 @@ package turtlelab.labctl.lab.room;
 import java.util.List;
 import java.util.Map;
 
-/** What a process is called by those who started it: nobody starts a "java". */
+/**
+ * A lookup of display names for processes, such as "turtled" instead of "java".
+ */
 final class Program {
 
     /** Our own programs, by the packages that their main classes are in. */
@@ -12,7 +14,9 @@ final class Program {
 
     private Program() {}
 
-    /** Its name, or its file; a question mark where the system does not tell. */
+    /**
+ * The program's name or executable; a question mark if unknown.
+ */
     static String of(ProcessHandle process) {
         var words = List.of(process.info().arguments().orElse(new String[0]));
         return OURS.entrySet().stream()

@@ -7,16 +7,14 @@ import turtlelab.drivers.exec.LabFailure;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * Whether this machine has room for nodes that are about to start. Looked at before anything is
- * made, since a node that finds out by itself dies, and another that answers in its place misleads.
+ * The preflight checks for nodes that are about to start. They run before anything is created, since otherwise a node dies later, or another process responds on its address and misleads.
  */
 public record Room(LiveLab lab) {
 
     /**
-     * Goes on only where these nodes, of which none runs, can live.
-     *
-     * @throws LabFailure with all that keeps them from it, each with its cure
-     */
+ * Checks that these stopped nodes can run here.
+ * @throws LabFailure listing every problem with its fix
+ */
     public void check(List<NodeSpec> nodes) {
         if (!nodes.isEmpty()) {
             refuse(findings(nodes));
@@ -24,10 +22,9 @@ public record Room(LiveLab lab) {
     }
 
     /**
-     * The same for those of these nodes that do not run; nobody else's machine is asked.
-     *
-     * @throws LabFailure with all that keeps them from it, each with its cure
-     */
+ * The same for those of these nodes that are not running; remote machines are not queried.
+ * @throws LabFailure listing every problem with its fix
+ */
     public void checkIdle(List<NodeSpec> nodes) {
         var addresses = new Addresses(lab);
         check(
@@ -42,7 +39,7 @@ public record Room(LiveLab lab) {
         int here = (int) nodes.stream().filter(lab::keepsFilesHere).count();
         if (here > 0) { // else it is a machine's own memory and disk
             var supplies = new Supplies(lab);
-            boolean isNew = !lab.folder().isRecorded(); // later nobody can choose another heap
+            boolean isNew = !lab.folder().isRecorded(); // the heap cannot be changed later
             findings.add(supplies.memory(here, isNew ? nodes.size() : 0));
             findings.add(supplies.disk(here));
             findings.addAll(new Leftovers(lab).findings(nodes));
@@ -60,10 +57,9 @@ public record Room(LiveLab lab) {
     }
 
     /**
-     * Goes on only where none of these is a problem.
-     *
-     * @throws LabFailure with all that are
-     */
+ * Requires that none of these findings is a problem.
+ * @throws LabFailure listing all problems
+ */
     public static void refuse(List<Finding> findings) {
         var problems = findings.stream().filter(Finding::isProblem).toList();
         if (!problems.isEmpty()) {
@@ -72,7 +68,9 @@ public record Room(LiveLab lab) {
         }
     }
 
-    /** A cure that several have in common is told once, behind the last of them. */
+    /**
+ * A fix shared by consecutive problems is printed once, after the last.
+ */
     private static String told(List<Finding> problems) {
         var lines = new ArrayList<String>();
         for (int i = 0; i < problems.size(); i++) {
@@ -81,7 +79,7 @@ public record Room(LiveLab lab) {
             boolean goesOn =
                     i + 1 < problems.size() && problems.get(i + 1).cure().equals(problem.cure());
             if (!goesOn && !problem.cure().isEmpty()) {
-                lines.add("    cure: " + problem.cure());
+                lines.add("    fix: " + problem.cure());
             }
         }
         return String.join(System.lineSeparator(), lines);

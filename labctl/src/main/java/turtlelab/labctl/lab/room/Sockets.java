@@ -11,7 +11,9 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The TCP sockets of this machine, and who has them (proc(5)). */
+/**
+ * A reader of this machine's TCP sockets and their owners (proc(5)).
+ */
 public final class Sockets {
 
     private static final List<Path> TABLES =

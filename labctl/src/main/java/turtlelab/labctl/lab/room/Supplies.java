@@ -9,17 +9,18 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Sizes;
 
 /**
- * Whether this machine's memory and disk are enough for nodes.
- *
+ * A check that this machine has enough memory and disk for nodes.
  * @param heap Java heap of each turtled, such as {@code 256m}
  * @param folder where their files will be
- * @param proc the folder {@code /proc}
+ * @param proc the directory {@code /proc}
  */
 public record Supplies(Engine engine, String heap, Path folder, Path proc) {
 
     private static final long MIB = 1024 * 1024;
 
-    /** What a node takes when it starts, and what it may want some day. */
+    /**
+ * What a node needs at startup, and what it may need later.
+ */
     private static final long LEAST_DISK = 128 * MIB;
 
     private static final long ENOUGH_DISK = 512 * MIB;
@@ -27,46 +28,53 @@ public record Supplies(Engine engine, String heap, Path folder, Path proc) {
     private static final long LEAST_MEMORY_ETCD = 64 * MIB;
     private static final long BESIDE_HEAP = 128 * MIB;
 
-    /** As much as any sum of heaps can bear. */
+    /**
+ * A cap that keeps sums of heap sizes from overflowing.
+ */
     private static final double ABSURD = 1e15;
 
-    private static final String FEWER = "end other programs, or raise fewer nodes (--nodes 1)";
-    private static final String SMALLER = "set a smaller heap in lab.yaml, or raise fewer nodes";
+    private static final String FEWER = "close other programs, or run fewer nodes (--nodes 1)";
+    private static final String SMALLER = "set a smaller heap in lab.yaml, or run fewer nodes";
 
-    /** Those of the machine as it is. */
+    /**
+ * Checks against the real {@code /proc}.
+ */
     public Supplies(Engine engine, String heap, Path folder) {
         this(engine, heap, folder, Path.of("/proc"));
     }
 
-    /** Those for the nodes of a lab. */
+    /**
+ * Checks for the nodes of a lab.
+ */
     public Supplies(LiveLab lab) {
         this(lab.lab().engine(), lab.lab().heap(), lab.folder().path());
     }
 
-    /** Disk for so many nodes that are to start. */
+    /**
+ * Checks the disk space for starting this many nodes.
+ */
     public Finding disk(int nodes) {
         var there = nearestExisting(folder);
         try {
             long free = Files.getFileStore(there).getUsableSpace();
             var what = "disk: %s free at %s".formatted(Sizes.of(free), there);
             var need = new Need(nodes, free, LEAST_DISK, ENOUGH_DISK);
-            return enough(what, need, "make room: see `df -h`");
+            return enough(what, need, "free disk space: see `df -h`");
         } catch (IOException e) {
             return Finding.problem(
-                    "disk: %s cannot be looked at: %s".formatted(there, e.getMessage()),
-                    "check the folder's rights");
+                    "disk: cannot inspect %s: %s".formatted(there, e.getMessage()),
+                    "check the folder's permissions");
         }
     }
 
     /**
-     * Memory for so many nodes that are to start.
-     *
-     * @param heaps how many of them the machine must be large enough for
-     */
+ * Checks the memory for starting this many nodes.
+ * @param heaps how many full heaps must fit into the machine
+ */
     public Finding memory(int nodes, int heaps) {
         var available = meminfo("MemAvailable:");
         if (available.isEmpty()) {
-            return Finding.note("memory: this system does not tell (no /proc)", "");
+            return Finding.note("memory: unknown on this system (no /proc)", "");
         }
         long free = available.getAsLong() + meminfo("SwapFree:").orElse(0);
         var what = "memory: %s available".formatted(Sizes.of(free));
@@ -86,7 +94,9 @@ public record Supplies(Engine engine, String heap, Path folder, Path proc) {
                         FEWER);
     }
 
-    /** What so many nodes need of what is free: to start at all, and to work for long. */
+    /**
+ * The free bytes, and the minimum and recommended bytes per node.
+ */
     private record Need(int nodes, long free, long least, long enough) {}
 
     private static Finding enough(String what, Need need, String cure) {
@@ -96,7 +106,7 @@ public record Supplies(Engine engine, String heap, Path folder, Path proc) {
         long least = need.nodes() * need.least();
         return need.free() >= least
                 ? Finding.note(
-                        "%s; in the long run %d nodes want up to %s"
+                        "%s; in the long run %d nodes need up to %s"
                                 .formatted(
                                         what, need.nodes(), Sizes.of(need.nodes() * need.enough())),
                         cure)

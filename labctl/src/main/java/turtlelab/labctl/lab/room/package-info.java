@@ -1,4 +1,6 @@
-/** Whether this machine has room for a lab: addresses and ports, memory, disk, an empty folder. */
+/**
+ * Preflight checks for a lab: addresses and ports, memory, disk and leftover data.
+ */
 @NullMarked
 package turtlelab.labctl.lab.room;
 

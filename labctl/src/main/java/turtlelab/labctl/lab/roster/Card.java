@@ -11,9 +11,8 @@ import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 
 /**
- * What a lab tells the other users of this machine, who may not look into its folder.
- *
- * @param state the path of its state folder
+ * A public description of a lab for other users of this machine, who may be unable to read its directory.
+ * @param state the path of its state directory
  * @param endpoints the client URL of each node
  */
 public record Card(String state, String driver, String engine, List<String> endpoints) {
@@ -22,7 +21,9 @@ public record Card(String state, String driver, String engine, List<String> endp
             Pattern.compile("http://127([.]" + BYTE + "){3}:[0-9]{1,5}");
     private static final int LAST_PORT = 65_535;
 
-    /** Anybody can write a card, and terminals obey control characters. */
+    /**
+ * Sanitizes control characters, since any user can write a descriptor.
+ */
     public Card {
         state = printable(state);
         driver = printable(driver);
@@ -50,12 +51,16 @@ public record Card(String state, String driver, String engine, List<String> endp
         return new LabFolder(Path.of(state));
     }
 
-    /** Where the lab was raised. */
+    /**
+ * The directory in which the lab was created.
+ */
     public Path home() {
         return folder().path().resolveSibling("");
     }
 
-    /** Whether its nodes may be asked: a stranger's card must not send us to other hosts. */
+    /**
+ * Whether its nodes may be probed: another user's descriptor must not direct requests to other hosts.
+ */
     public boolean livesOnLoopback() {
         return endpoints.stream()
                 .allMatch(

@@ -20,10 +20,8 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.Seat;
 
 /**
- * The labs of this machine: a {@link Card} for each, in a folder that all users share. A lab's own
- * folder has the truth, so a card that is lost or cannot be written harms no lab.
- *
- * @param shared where everybody may make files, and remove only their own
+ * A registry of this machine's labs: one {@link Card} each, in a directory shared by all users. A lab's own directory is authoritative, so a lost or unwritable descriptor harms no lab.
+ * @param shared a directory where every user may create files and remove only their own
  */
 public record Roster(Path shared) {
     private static final JsonMapper JSON = new JsonMapper();
@@ -32,19 +30,25 @@ public record Roster(Path shared) {
     private static final int LONGEST_CARD = 8192;
     private static final int MOST_CARDS = 1000;
 
-    /** A card, and who wrote it where. */
+    /**
+ * A descriptor with its owner and file.
+ */
     public record Entry(Card card, String user, Path file) {
         public Optional<Seat> seat() {
             return card.folder().seat();
         }
     }
 
-    /** In {@code /var/tmp}, which outlives a restart as labs do, or in {@code LAB_ROSTER}. */
+    /**
+ * The registry in {@code LAB_ROSTER}, or in {@code /var/tmp}, which like labs survives a reboot.
+ */
     public static Roster of(Map<String, String> environment) {
         return new Roster(Path.of(environment.getOrDefault("LAB_ROSTER", "/var/tmp")));
     }
 
-    /** The labs that are raised, by seat. */
+    /**
+ * The existing labs, ordered by seat.
+ */
     public List<Entry> labs() {
         var byFolder = new TreeMap<String, Entry>();
         entries().stream()
@@ -56,10 +60,9 @@ public record Roster(Path shared) {
     }
 
     /**
-     * Goes on only where no lab has this seat, running or not.
-     *
-     * @throws LabFailure with who has it, and a seat that is free
-     */
+ * Requires that no lab, running or not, has this seat.
+ * @throws LabFailure naming its owner and a free seat
+ */
     public void checkFree(Seat seat) {
         var taken = new HashMap<Seat, Entry>();
         labs().forEach(lab -> lab.seat().ifPresent(it -> taken.put(it, lab)));
@@ -80,7 +83,9 @@ public record Roster(Path shared) {
                         .formatted(seat, holder.user(), holder.card().home(), cure));
     }
 
-    /** Brings the card of this folder up to date, and removes those of labs that are gone. */
+    /**
+ * Updates the descriptor of this lab, and removes those of labs that are gone.
+ */
     public void update(LabFolder folder) {
         var wanted = folder.raised().map(lab -> Card.of(folder, lab));
         boolean isThere = false;
@@ -114,7 +119,7 @@ public record Roster(Path shared) {
                     .limit(MOST_CARDS)
                     .flatMap(it -> read(it).stream())
                     .toList();
-        } catch (IOException _) { // no such folder, so no cards
+        } catch (IOException _) { // no directory, so no descriptors
             return List.of();
         }
     }
@@ -125,7 +130,7 @@ public record Roster(Path shared) {
             return Optional.ofNullable(JSON.readValue(bytes.readNBytes(LONGEST_CARD), Card.class))
                     .filter(card -> Path.of(card.state()).isAbsolute())
                     .map(card -> new Entry(card, user, file));
-        } catch (IOException | InvalidPathException _) { // half written, or no card of ours
+        } catch (IOException | InvalidPathException _) { // partly written, or not a descriptor
             return Optional.empty();
         }
     }

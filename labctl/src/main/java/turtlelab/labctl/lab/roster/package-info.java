@@ -1,4 +1,6 @@
-/** Which labs this machine has, whoever raised them and wherever. */
+/**
+ * The registry of all labs on this machine, across users and directories.
+ */
 @NullMarked
 package turtlelab.labctl.lab.roster;
 

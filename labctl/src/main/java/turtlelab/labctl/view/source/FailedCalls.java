@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import turtlelab.classroom.event.Event;
 import turtlelab.join.base.Json;
 
-/** The calls of clients that a node has answered with an error, read from its metrics. */
+/**
+ * A tracker of the client RPCs for which a node returned an error, read from its metrics.
+ */
 final class FailedCalls {
     static final String FIGURE = "grpc_server_handled_total";
 
@@ -26,7 +28,9 @@ final class FailedCalls {
         this.node = node;
     }
 
-    /** Those since the page before; none for the first. */
+    /**
+ * The failures since the previous scrape; none for the first.
+ */
     List<Event.Moment> since(String page) {
         var now = count(page);
         var then = before.orElse(now);
@@ -37,11 +41,11 @@ final class FailedCalls {
     }
 
     private Stream<Event.Moment> told(String call, long count) {
-        if (count <= 0) { // less after a restart
+        if (count <= 0) { // counters reset on a restart
             return Stream.empty();
         }
         var times = count == 1 ? "" : " (%d times)".formatted(count);
-        var text = "%s answers with an error: %s%s".formatted(node, call, times);
+        var text = "%s returns an error: %s%s".formatted(node, call, times);
         return Stream.of(new Event.Moment(Event.Topic.CLIENT, Optional.of(node), text));
     }
 
@@ -50,7 +54,7 @@ final class FailedCalls {
         for (var line : page.lines().map(COUNTER::matcher).filter(Matcher::matches).toList()) {
             var code = label(CODE, line.group(1));
             var method = label(METHOD, line.group(1));
-            if (!code.equals("OK") && !method.equals("Status")) { // we ask that ourselves
+            if (!code.equals("OK") && !method.equals("Status")) { // the view's own polling
                 long count = (long) Json.read(line.group(2)).asDouble();
                 counts.merge(method + ", " + code, count, Long::sum);
             }

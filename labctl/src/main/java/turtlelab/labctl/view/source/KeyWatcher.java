@@ -12,15 +12,16 @@ import turtlelab.labctl.client.KeyChanges;
 import turtlelab.labctl.client.NodeClient;
 
 /**
- * Follows the keys at a node that is well. When more changes than anybody can read it lets go of
- * the watch and only counts, so that a cluster under load does not work for the picture.
+ * A watch on all keys at a healthy node. When keys change faster than a user can read, it cancels the watch and only counts, so that the view adds no work to a loaded cluster.
  */
 final class KeyWatcher implements AutoCloseable {
     static final int BACK = 10;
     static final int MOST_A_SECOND = 50;
     static final int SHOWN = 80;
 
-    /** What a change of so many characters counts for, in changes. */
+    /**
+ * Each this many characters of a value count as one more change against the rate limit.
+ */
     private static final int LARGE = 20_000;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
@@ -38,16 +39,20 @@ final class KeyWatcher implements AutoCloseable {
         rounds = new Rounds(time);
     }
 
-    /** The node that it follows. */
+    /**
+ * The node being watched.
+ */
     Optional<String> watched() {
         return watched;
     }
 
-    /** Goes on at this node, which says its revision when asked. */
+    /**
+ * Resumes the watch at this node, whose current revision the supplier returns.
+ */
     void watch(String name, NodeClient node, Supplier<Optional<Long>> revision) {
         boolean afterAGap = watched.isEmpty();
         close();
-        if (afterAGap) { // the cluster may have been restored, and count from lower down
+        if (afterAGap) { // the cluster may have been restored to a lower revision
             told = Math.min(told, revision.get().orElse(told));
         }
         watched = Optional.of(name);
@@ -75,7 +80,7 @@ final class KeyWatcher implements AutoCloseable {
             return REST;
         } catch (KeyChanges.Ended e) {
             return e.compacted() > told + 1 ? gone(e.compacted()) : REST;
-        } catch (IOException _) { // the picture shows what has become of the node
+        } catch (IOException _) { // the view already shows the node's state
             return SECOND;
         }
     }
@@ -89,13 +94,15 @@ final class KeyWatcher implements AutoCloseable {
     }
 
     private Duration gone(long compacted) {
-        var text = "history before revision %d is gone".formatted(compacted);
+        var text = "history before revision %d is compacted".formatted(compacted);
         listener.accept(new Event.Moment(Event.Topic.NOTE, Optional.empty(), text));
         told = compacted - 1;
         return Duration.ZERO;
     }
 
-    /** Returns what they have cost. */
+    /**
+ * Publishes the changes, and returns their cost against the rate limit.
+ */
     private long tell(List<KeyChanges.Change> changes, int most) {
         changes.stream().limit(most).map(KeyWatcher::key).forEach(listener);
         if (changes.size() > most) {
@@ -118,7 +125,9 @@ final class KeyWatcher implements AutoCloseable {
                 : text.substring(0, text.offsetByCodePoints(0, SHOWN)) + "…";
     }
 
-    /** It can be told to watch again, and goes on where it was. */
+    /**
+ * Stops watching; a later watch resumes where this one stopped.
+ */
     @Override
     public void close() {
         rounds.close();

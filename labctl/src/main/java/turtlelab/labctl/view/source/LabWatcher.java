@@ -18,7 +18,9 @@ import turtlelab.labctl.lab.look.Membership;
 import turtlelab.labctl.motion.Motion;
 import turtlelab.labctl.render.Progress;
 
-/** All who look at one lab, from when it is raised until it is down. */
+/**
+ * The set of pollers for one lab, from its creation until it is destroyed.
+ */
 final class LabWatcher implements AutoCloseable {
     private static final Duration OFTEN = Duration.ofMillis(150);
     private static final Duration MEMBERS = Duration.ofMillis(400);
@@ -41,12 +43,14 @@ final class LabWatcher implements AutoCloseable {
         keys = new KeyWatcher(lab.time(), journal::tell);
         forReaders = new Rounds(lab.time());
         always = new Rounds(lab.time());
-        tellLab(lab); // before any round speaks
+        tellLab(lab); // before any poller publishes
         always.add("faults", this::readFaults);
         always.add("members", this::askMembersIfDue);
     }
 
-    /** Keeps up with the lab as it is now, and with whether anybody reads. */
+    /**
+ * Adjusts the pollers to the current lab, and to whether the journal has readers.
+ */
     void follow(LiveLab now) {
         lab = now;
         var there = namesIn(now);
@@ -137,7 +141,9 @@ final class LabWatcher implements AutoCloseable {
         return OFTEN;
     }
 
-    /** The leader knows best; without one, whoever has got furthest. */
+    /**
+ * Queries the leader or, without one, the node with the highest applied index.
+ */
     private void askMembers() {
         var picture = journal.picture();
         var furthest =

@@ -12,7 +12,9 @@ import turtlelab.classroom.journal.Journal;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.LiveLab;
 
-/** Tells a journal what goes on in a lab's folder, where labs may come and go. */
+/**
+ * A monitor that feeds a journal from a lab directory, where labs may be created and destroyed.
+ */
 public final class Lookout implements AutoCloseable {
     private static final Duration PAUSE = Duration.ofMillis(200);
     private static final Duration FIRST_LOOK = Duration.ofSeconds(5);
@@ -25,10 +27,9 @@ public final class Lookout implements AutoCloseable {
     private Optional<LabWatcher> watcher = Optional.empty();
 
     /**
-     * Begins at once.
-     *
-     * @param beside sources that need no lab
-     */
+ * Starts polling.
+ * @param beside additional sources that need no lab
+ */
     public Lookout(
             Supplier<Optional<LiveLab>> raised, Journal journal, Clock time, List<Source> beside) {
         this.raised = raised;
@@ -39,7 +40,9 @@ public final class Lookout implements AutoCloseable {
         beside.forEach(source -> rounds.add(afterTheFirstLook(source), journal::tell));
     }
 
-    /** An earlier event would have the picture say that there is no lab. */
+    /**
+ * An earlier event would make the view report that there is no lab.
+ */
     private Source afterTheFirstLook(Source source) {
         return listener -> {
             var _ = looked.await(FIRST_LOOK.toNanos(), TimeUnit.NANOSECONDS);

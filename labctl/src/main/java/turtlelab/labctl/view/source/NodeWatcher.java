@@ -15,8 +15,7 @@ import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * Asks after one node. It never asks {@code /health}: that is a read by the quorum, and in etcd an
- * entry of the log, so the picture would show itself.
+ * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd a log entry, so the view would show its own traffic.
  */
 final class NodeWatcher implements AutoCloseable {
     private static final Duration OFTEN = Duration.ofMillis(140);
@@ -24,7 +23,9 @@ final class NodeWatcher implements AutoCloseable {
     private static final Duration SELDOM = Duration.ofMillis(900);
     private static final Duration FIGURES = Duration.ofSeconds(3);
 
-    /** Looking for a process on another machine is dear: it gets one part in so many. */
+    /**
+ * Finding a remote process is expensive, so the pause is this multiple of the time it took.
+ */
     private static final int THRIFT = 10;
 
     private final Supplier<LiveLab> lab;
@@ -37,10 +38,9 @@ final class NodeWatcher implements AutoCloseable {
     private final Semaphore newFailures = new Semaphore(0);
 
     /**
-     * Begins at once.
-     *
-     * @param names of members by their IDs, as all watchers learn them
-     */
+ * Starts polling.
+ * @param names member names by ID, shared by all watchers
+ */
     NodeWatcher(
             Supplier<LiveLab> lab,
             NodeSpec node,
@@ -56,16 +56,18 @@ final class NodeWatcher implements AutoCloseable {
         rounds.add("status", this::askStatus);
         rounds.add("process", this::findProcess);
         rounds.add(
-                "silence",
+                "staleness",
                 () -> {
                     vitals.report();
                     return SILENCE;
                 });
-        rounds.add("figures", this::askFiguresWithoutLens);
+        rounds.add("metrics", this::askFiguresWithoutLens);
         rounds.add("failures", this::awaitFailures);
     }
 
-    /** The lens has counted calls that failed. */
+    /**
+ * Signals that the Raft inspector has counted failed RPCs.
+ */
     void hasFailures() {
         newFailures.release();
     }
@@ -77,7 +79,9 @@ final class NodeWatcher implements AutoCloseable {
         return FIGURES;
     }
 
-    /** The first is told at once; those that follow it are gathered. */
+    /**
+ * Reports the first failure at once, and later ones in batches.
+ */
     private Duration awaitFailures() throws InterruptedException {
         if (!newFailures.tryAcquire(1, TimeUnit.MINUTES)) {
             return Duration.ZERO;

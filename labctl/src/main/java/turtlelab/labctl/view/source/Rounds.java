@@ -10,7 +10,9 @@ import turtlelab.classroom.event.Source;
 import turtlelab.drivers.exec.LabFailure;
 import turtlelab.join.base.Clock;
 
-/** Threads that look again and again, and end together. */
+/**
+ * A group of polling threads that are stopped together.
+ */
 final class Rounds implements AutoCloseable {
     private static final Duration AFTER_TROUBLE = Duration.ofMillis(500);
     private static final Duration ENDING = Duration.ofSeconds(3);
@@ -18,9 +20,13 @@ final class Rounds implements AutoCloseable {
     private final Clock time;
     private final List<Thread> threads = new ArrayList<>();
 
-    /** One look. */
+    /**
+ * A task that is run repeatedly.
+ */
     interface Round {
-        /** Returns how long to rest before the next. */
+        /**
+ * Polls once; returns the delay before the next poll.
+ */
         Duration look() throws InterruptedException;
     }
 
@@ -32,7 +38,9 @@ final class Rounds implements AutoCloseable {
         threads.add(Thread.ofVirtual().name("view-" + name).start(() -> repeat(round)));
     }
 
-    /** A source that ends is begun again. */
+    /**
+ * Adds a source, which is restarted whenever it returns.
+ */
     void add(Source source, Consumer<Event> listener) {
         add(
                 "source",
@@ -55,12 +63,14 @@ final class Rounds implements AutoCloseable {
     private static Duration once(Round round) throws InterruptedException {
         try {
             return round.look();
-        } catch (LabFailure | UncheckedIOException _) { // the lab changes under our eyes
+        } catch (LabFailure | UncheckedIOException _) { // the lab changed concurrently
             return AFTER_TROUBLE;
         }
     }
 
-    /** Returns when they tell no more. */
+    /**
+ * Stops the threads and waits for them.
+ */
     @Override
     public void close() {
         threads.forEach(Thread::interrupt);

@@ -12,8 +12,7 @@ import turtlelab.join.base.Clock;
 import turtlelab.labctl.client.NodeStatus;
 
 /**
- * How one node is, put together of its process, its status and its lens. The lens sees more and
- * sooner, so the status is told only while the lens is silent.
+ * A tracker that combines a node's process state, status response and Raft inspector. The inspector is more detailed and faster, so the status is published only when the inspector is silent.
  */
 final class Vitals {
     private static final Duration FRESH = Duration.ofSeconds(1);
@@ -34,13 +33,17 @@ final class Vitals {
         this.listener = listener;
     }
 
-    /** The lens has told its role. */
+    /**
+ * Records a role reported by the Raft inspector.
+ */
     synchronized void seen(Event.Role role) {
         seenByLens = Optional.of(time.nanos());
         take(role);
     }
 
-    /** It has told its status; the leader goes by this name. */
+    /**
+ * Records a status response, with the leader's name.
+ */
     synchronized void answered(NodeStatus now, Optional<String> leader) {
         status = Optional.of(now);
         if (hasLens()) {
@@ -52,12 +55,16 @@ final class Vitals {
                         name, Optional.empty(), now.commitIndex(), now.appliedIndex(), List.of()));
     }
 
-    /** It has not told its status. */
+    /**
+ * Records a failed status request.
+ */
     synchronized void silent() {
         wasAsked = true;
     }
 
-    /** Its daemon was looked for. */
+    /**
+ * Records the result of looking up the node's process.
+ */
     synchronized void found(Optional<NodeProcess> process) {
         absence =
                 process.isEmpty()
@@ -72,7 +79,9 @@ final class Vitals {
         report();
     }
 
-    /** Its machine cannot be asked. */
+    /**
+ * Records that the node's machine is unreachable.
+ */
     synchronized void lost() {
         absence = Optional.empty();
         report();
@@ -82,7 +91,9 @@ final class Vitals {
         return isFresh(seenByLens);
     }
 
-    /** Of its keys; empty unless it is in touch with a leader. */
+    /**
+ * The node's revision; empty unless it is in contact with a leader.
+ */
     synchronized Optional<Long> revision() {
         return status.filter(it -> isFresh(heard) && knowsALeader && !it.isLearner())
                 .map(NodeStatus::revision);
@@ -95,12 +106,16 @@ final class Vitals {
         listener.accept(Stream.concat(told, state().stream()).toList());
     }
 
-    /** Says what is known now: silence changes that, too. */
+    /**
+ * Publishes the current state, which also changes when the last response gets stale.
+ */
     synchronized void report() {
         state().ifPresent(it -> listener.accept(List.of(it)));
     }
 
-    /** Empty until the first question has had its time. */
+    /**
+ * Empty until the first request has completed or timed out.
+ */
     private Optional<Event> state() {
         if (absence.isPresent()) {
             return Optional.of(new Event.Node(name, absence.get(), ""));
@@ -111,13 +126,13 @@ final class Vitals {
             return Optional.of(new Event.Node(name, condition, complaint));
         }
         return wasAsked || heard.isPresent()
-                ? Optional.of(new Event.Node(name, Condition.UNKNOWN, "it does not answer"))
+                ? Optional.of(new Event.Node(name, Condition.UNKNOWN, "it does not respond"))
                 : Optional.empty();
     }
 
     private String complaint() {
         if (!knowsALeader) {
-            return "it knows no leader";
+            return "it has no leader";
         }
         if (status.filter(NodeStatus::isCorrupt).isPresent()) {
             return "its data differ from the others'";

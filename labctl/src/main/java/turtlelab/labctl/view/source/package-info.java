@@ -1,4 +1,6 @@
-/** Those who look at a lab for its picture. None of them makes the cluster send or write. */
+/**
+ * The event sources of a lab's live view. None of them causes Raft messages or writes.
+ */
 @NullMarked
 package turtlelab.labctl.view.source;
 

@@ -78,7 +78,9 @@ class V2KeysTest {
         return new V2Keys(8, writing).run(new Targets(List.of(url), Tls.NONE), SHORT);
     }
 
-    /** Status 0 cuts the connection. */
+    /**
+ * Status 0 closes the connection.
+ */
     private void answer(HttpExchange exchange) throws IOException {
         var body = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.US_ASCII);
         boolean isSet =

@@ -19,7 +19,9 @@ import turtlelab.join.cluster.KeySpace;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** The verbs on keys as a real etcd keeps them; nobody nominates there, so all stays as written. */
+/**
+ * Tests of the commands against a real etcd, where no reconciler runs and keys stay as written.
+ */
 class AutoCommandTest {
     @TempDir static Path folder;
     private static EtcdProcess etcd;
@@ -76,7 +78,9 @@ class AutoCommandTest {
                 .contains("\"wanted\":3", "\"name\":\"h2\",\"state\":\"volunteer\"");
     }
 
-    /** What is left of a nomination for a moment, when its member has just been let go. */
+    /**
+ * A nomination lingers briefly after its member is removed.
+ */
     @Test
     void aHostWhoseTimeToStartIsOverIsNotNominatedAnyMore() throws Exception {
         keys.put(AutoKeys.NOMINATED + "h2", peer(2), 0);
@@ -92,7 +96,7 @@ class AutoCommandTest {
         var two = auto("size", "2");
         assertThat(two.exitCode()).isZero();
         assertThat(two.out()).isEqualTo("2\n");
-        assertThat(two.err()).contains("wanted now", "hint: 2 members are worse than 1");
+        assertThat(two.err()).contains("the desired size is set", "hint: 2 members are worse than 1");
         assertThat(keys.get(AutoKeys.SIZE_2016).orElseThrow().value()).isEqualTo("2");
         for (var nonsense : List.of("0", "many", "65539")) {
             var refused = auto("size", nonsense);

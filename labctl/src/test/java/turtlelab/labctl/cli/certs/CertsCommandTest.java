@@ -19,7 +19,9 @@ import turtlelab.join.tls.Pem;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** The certificates of a lab that is not raised; those of one that runs are tried in the manual. */
+/**
+ * Tests of certificates without a running lab; the manual's examples cover a running one.
+ */
 class CertsCommandTest {
     @TempDir Path folder;
 

@@ -20,7 +20,9 @@ import turtlelab.labctl.discovery.Tokens;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** {@code labctl discovery} as somebody types it who does not know it yet. */
+/**
+ * Tests of {@code labctl discovery} from a new user's point of view.
+ */
 class DiscoveryCommandTest {
     private static final Duration LIMIT = Duration.ofSeconds(5);
 

@@ -28,7 +28,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** {@code labctl dns-cluster}: what is made, and what is left when a step fails. */
+/**
+ * Tests of what {@code labctl dns-cluster} creates, and what is left when a step fails.
+ */
 class DnsClusterCommandTest {
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();
@@ -69,7 +71,9 @@ class DnsClusterCommandTest {
         return "127.2.83.1:" + server.address().getPort();
     }
 
-    /** But for the head of the zone. */
+    /**
+ * Excludes the zone's apex records.
+ */
     private List<Record> published() {
         return zone.records(Duration.ZERO).stream()
                 .filter(it -> it.rdataToString().contains("127.2.83") || isService(it))
@@ -95,7 +99,7 @@ class DnsClusterCommandTest {
         assertThat(driver.running()).hasSize(3);
         var second = create();
         assertThat(second.exitCode()).isEqualTo(2);
-        assertThat(second.err()).contains("a lab is raised here already: run `labctl down`");
+        assertThat(second.err()).contains("a lab already exists here: run `labctl down`");
         var gone = Called.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
         assertThat(gone.exitCode()).as(gone.err()).isZero();
         assertThat(published()).isEmpty();
@@ -126,7 +130,9 @@ class DnsClusterCommandTest {
         assertThat(published()).hasSize(9);
     }
 
-    /** The accident is over when its nodes answer, so that `labctl doctor` can name it at once. */
+    /**
+ * The command waits for the nodes to respond, so that doctor can report the split at once.
+ */
     @Test
     void theAccidentEndsWhenEachNodeAnswers() {
         var made = create("--one-by-one");
@@ -157,7 +163,9 @@ class DnsClusterCommandTest {
         assertThat(driver.running()).isEmpty();
     }
 
-    /** Nothing is waited for, nothing is made, and what is typed then helps. */
+    /**
+ * It fails without waiting or creating anything, and the suggested command works.
+ */
     @Test
     void recordsOfNodesThatAreGoneAreRefusedAtOnceWithTheCure() {
         var gone = "etcd-0123456789abcdef0123456789abcdef";
@@ -170,7 +178,7 @@ class DnsClusterCommandTest {
         assertThat(driver.acts).isEmpty();
         var cleared = Called.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
         assertThat(cleared.exitCode()).as(cleared.err()).isZero();
-        assertThat(cleared.err()).contains("no lab is raised", gone);
+        assertThat(cleared.err()).contains("no lab exists", gone);
         assertThat(published()).isEmpty();
         assertThat(create().exitCode()).isZero();
     }

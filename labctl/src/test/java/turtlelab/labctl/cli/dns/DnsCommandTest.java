@@ -20,7 +20,9 @@ import turtlelab.labctl.dns.server.Zone;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** {@code labctl dns} as somebody types it who does not know it yet. */
+/**
+ * Tests of {@code labctl dns} from a new user's point of view.
+ */
 class DnsCommandTest {
     @TempDir Path folder;
     private DnsServer server;
@@ -95,7 +97,7 @@ class DnsCommandTest {
         var second = dns("serve", "--listen", at);
         assertThat(second.exitCode()).isEqualTo(4);
         assertThat(second.err())
-                .contains("cannot listen on " + at, "choose another address by --listen");
+                .contains("cannot listen on " + at, "choose another address with --listen");
     }
 
     @Test
@@ -117,7 +119,7 @@ class DnsCommandTest {
                 "wait --expect 0|--expect 0: use 1 or more",
                 "wait --expect 1 --timeout 0|--timeout 0: use 1 or more",
                 "wait --expect 1 --interval 0|--interval 0: use 1 or more",
-                "add under_score 127.0.0.1|is no host name",
+                "add under_score 127.0.0.1|is not a valid host name",
                 "add n1 nowhere|nowhere",
                 "add n1 127.0.0.1 --ttl 0|--ttl 0: use 1 to 86400 seconds",
                 "add n1 127.0.0.1 --client-port 0|port",
@@ -127,7 +129,7 @@ class DnsCommandTest {
                 "serve --drop-every -1|--drop-every -1: use 0 or more",
                 "serve --stale-for x=soon|--stale-for soon: use 500ms, 2s, 1h",
                 "serve --listen 127.0.0.1:99999|--listen",
-                "sync|no lab is raised: name the cluster by --endpoints",
+                "sync|no lab exists: specify the cluster with --endpoints",
             })
     void nonsenseIsRefusedAndNothingPrinted(String words, String text) {
         var called = dns(words.split(" ", -1));

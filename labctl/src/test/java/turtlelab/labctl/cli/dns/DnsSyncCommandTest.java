@@ -24,8 +24,7 @@ import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
 /**
- * {@code labctl dns sync --watch} while the name server and the lab come and go: what happens, one
- * thing between each two looks, is a list, and its end is Ctrl-C.
+ * Tests of {@code labctl dns sync --watch} during outages of the name server and the lab. One scripted step runs between polls, followed at the end by Ctrl-C.
  */
 class DnsSyncCommandTest {
     private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
@@ -54,7 +53,9 @@ class DnsSyncCommandTest {
         server = DnsServer.open(address, zone, Misbehaviour.NONE, Clock.SYSTEM);
     }
 
-    /** Between two looks the next thing happens; when nothing is left, Ctrl-C. */
+    /**
+ * A clock that runs the next step between two polls, and interrupts when none is left.
+ */
     private final class Course implements Clock {
         @Override
         public long nanos() {
@@ -64,7 +65,7 @@ class DnsSyncCommandTest {
         @Override
         public void pause(Duration length) throws InterruptedException {
             if (!length.equals(BETWEEN_LOOKS)) {
-                return; // the time to live of what was removed
+                return; // the TTL of the removed records
             }
             if (events.isEmpty()) {
                 throw new InterruptedException();
@@ -123,6 +124,6 @@ class DnsSyncCommandTest {
         assertThat(events).isEmpty();
         assertThat(watched.exitCode()).isEqualTo(130);
         assertThat(watched.err().lines()).hasSize(1);
-        assertThat(watched.err()).contains("nobody lists the members").endsWith("trying again\n");
+        assertThat(watched.err()).contains("cannot list the members").endsWith("trying again\n");
     }
 }

@@ -16,7 +16,9 @@ import turtlelab.join.base.Json;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** Against a real etcd, as somebody's own cluster. */
+/**
+ * Tests against a real etcd as an external cluster.
+ */
 class CheckCommandTest {
     private static RealEtcd etcd;
     @TempDir Path folder;
@@ -74,7 +76,7 @@ class CheckCommandTest {
     @Test
     void otherKeysAreLeftAloneAndItsOwnAreRemoved() {
         ctl("put theirs/1 precious");
-        assertThat(check("--prefix theirs").err()).contains("they are not ours");
+        assertThat(check("--prefix theirs").err()).contains("keys under the prefix already");
         assertThat(check("--prefix their").exitCode()).isZero();
         assertThat(ctl("get their --prefix").lines()).containsExactly("theirs/1", "precious");
     }

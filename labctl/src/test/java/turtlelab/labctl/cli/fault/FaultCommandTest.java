@@ -58,10 +58,10 @@ class FaultCommandTest {
         labctl("fault add pause turtle3");
         var refused = labctl("fault add kill turtle2");
         assertThat(refused.exitCode()).isEqualTo(2);
-        assertThat(refused.err()).contains("takes the quorum", "--force");
+        assertThat(refused.err()).contains("would break the quorum", "--force");
         assertThat(driver.running()).hasSize(3);
         assertThat(labctl("fault add kill turtle2 --force").exitCode()).isZero();
-        assertThat(labctl("fault add wipe turtle1").err()).contains("Data may be lost for good");
+        assertThat(labctl("fault add wipe turtle1").err()).contains("Data may be lost permanently");
         labctl("fault heal --all");
         assertThat(labctl("status").exitCode()).isZero();
     }
@@ -79,8 +79,8 @@ class FaultCommandTest {
                 .contains("not possible with etcd", "the engine turtled");
         assertThat(labctl("fault add delay all").err()).contains("but docker");
         assertThat(labctl("fault list --kinds").out())
-                .containsPattern("kill WHO .* yes")
-                .containsPattern("disk-full WHO .* no");
+                .containsPattern("kill NODES .* yes")
+                .containsPattern("disk-full NODES .* no");
     }
 
     @Test
@@ -95,7 +95,7 @@ class FaultCommandTest {
         labctl("fault add dns-slow");
         Files.writeString(folder.resolve("s.yaml"), "at 1s: kill turtle2\nat 2s: kill turtle3");
         assertThat(labctl("fault script s.yaml").err())
-                .contains("s.yaml:2: kill turtle3 takes the quorum");
+                .contains("s.yaml:2: kill turtle3 would break the quorum");
         assertThat(driver.acts).containsSubsequence("SIGKILL turtle2", "launch turtle2");
         assertThat(labctl("fault list").out().lines())
                 .containsExactly("fault 1: dns-slow 2s, until healed");

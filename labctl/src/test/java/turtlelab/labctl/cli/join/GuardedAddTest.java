@@ -17,7 +17,9 @@ import turtlelab.join.cluster.Cluster;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** {@code labctl ctl member add} on a real etcd: the seed's story, and where the guard steps in. */
+/**
+ * Tests of {@code labctl ctl member add} on a real etcd: the blog post's example, and the guard.
+ */
 class GuardedAddTest {
     private static final String SECOND = "http://127.2.62.2:2380";
     private static final String THIRD = "http://127.2.62.3:2380";
@@ -95,7 +97,7 @@ class GuardedAddTest {
         assertThat(added.err()).isEmpty();
         var second = ctl("member", "add", "node-c", "--peer-urls=" + THIRD, "--learner");
         assertThat(second.exitCode()).isEqualTo(2);
-        assertThat(second.err()).contains("A learner is on its way already.");
+        assertThat(second.err()).contains("A learner is already pending.");
         assertThat(members()).isEqualTo(2);
     }
 

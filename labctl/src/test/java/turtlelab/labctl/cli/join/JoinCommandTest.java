@@ -78,8 +78,7 @@ class JoinCommandTest {
         assertThat(called.out()).isEmpty();
         assertThat(called.err())
                 .contains(
-                        "--seeds https://127.2.46.2:2379: joining by itself works over http://"
-                                + " only");
+                        "--seeds https://127.2.46.2:2379: automatic joining works over http:// only");
     }
 
     @Test
@@ -91,7 +90,9 @@ class JoinCommandTest {
         assertRefused("ELASTIC_ETCD_INITIAL_ADVERTISE_PEER_URLS", "", "at least of one url");
     }
 
-    /** In elastic-etcd's order: each line lacks one thing less than the one before it. */
+    /**
+ * In elastic-etcd's order: each line supplies one more setting than the one before.
+ */
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
@@ -155,7 +156,7 @@ class JoinCommandTest {
     void helpIsNoConfiguration() {
         var help = join(Map.of(), "--help");
         assertThat(help.exitCode()).isZero();
-        assertThat(help.out()).contains("Make a place for a node").doesNotContain("ETCD_NAME=");
+        assertThat(help.out()).contains("Prepare a cluster for a node").doesNotContain("ETCD_NAME=");
     }
 
     private void assertRefused(String variable, String value, String why) {

@@ -79,7 +79,7 @@ class QuorumCommandTest {
 
     @Test
     void whatIfAsksTheLiveCluster() throws IOException {
-        assertThat(whatIf("kill", "turtle2").err()).contains("no lab is raised");
+        assertThat(whatIf("kill", "turtle2").err()).contains("no lab exists");
         Files.writeString(
                 folder.resolve("lab.yaml"),
                 """
@@ -96,14 +96,14 @@ class QuorumCommandTest {
         assertThat(one.exitCode()).as(one.err()).isZero();
         assertThat(one.out())
                 .contains("kill turtle2: safe. 3 voters need 2 for a quorum; 3 are healthy.")
-                .contains("warning: not one more may fail then");
+                .contains("warning: no further failure is tolerated then");
         var two = whatIf("kill", "turtle2", "leader");
         assertThat(two.exitCode()).isEqualTo(2);
         assertThat(two.out())
                 .contains("NOT safe", "Afterwards 1 is: writes would stop.")
-                .contains("instead: end 1 at a time");
+                .contains("instead: stop 1 at a time");
         assertThat(whatIf("remove", "turtle2").exitCode()).isZero();
-        assertThat(whatIf("add", "--learner").out()).contains("A learner has no vote: that stays.");
+        assertThat(whatIf("add", "--learner").out()).contains("A learner does not vote, so the quorum is unchanged.");
         assertThat(whatIf("kill", "turtle9").err())
                 .contains("no member 'turtle9'; its members are turtle1, turtle2, turtle3");
         assertThat(whatIf("kill").exitCode()).isEqualTo(1);

@@ -170,7 +170,7 @@ class LessonCommandTest {
     @Test
     void whatNewMakesCanBePackedAndListed() {
         done("lesson new 01-mine");
-        assertThat(labctl("lesson new 01-mine").err()).contains("is there already");
+        assertThat(labctl("lesson new 01-mine").err()).contains("already exists");
         done("lesson pack mine.zip 01-mine");
         assertThat(done("lesson list mine.zip --json")).contains("\"mine\"");
     }

@@ -28,7 +28,9 @@ import turtlelab.labctl.lesson.Desk;
 import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 
-/** The verbs of learner and teacher, with a real room and a real messenger. */
+/**
+ * Tests of the learner's and teacher's commands, with a real room and a real agent process.
+ */
 @Timeout(120)
 class RoomCommandTest {
     @TempDir Path home;
@@ -104,7 +106,7 @@ class RoomCommandTest {
     @Test
     void mistakesAreToldInOneSentence() {
         refused("room join ROOM --code A", 2, "not the room's code");
-        refused("room join 192.0.2.1 --code A --show", 2, "no address of a local network");
+        refused("room join 192.0.2.1 --code A --show", 2, "not a local network address");
         refused("room serve --listen 0.0.0.0", 1, "name one address");
         refused("room serve --forget --port 0", 2, "a room is open here already");
         refused("room help", 1, "you are in no room");

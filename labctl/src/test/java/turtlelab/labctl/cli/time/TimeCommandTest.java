@@ -18,7 +18,9 @@ import turtlelab.labctl.stage.Called;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** What {@code labctl time} refuses, and what other verbs do in a slowed lab. */
+/**
+ * Tests of what {@code labctl time} refuses, and of other commands in a slowed lab.
+ */
 class TimeCommandTest {
     @TempDir Path folder;
     @AutoClose private final RecordingDriver driver = new RecordingDriver();
@@ -42,11 +44,11 @@ class TimeCommandTest {
     @Test
     void whatCannotBeDoneIsRefusedWithItsCure() {
         assertRefused("time tenth", 2, "Only turtled can be slowed down");
-        assertRefused("time next", 2, "run `labctl time hand`");
-        assertRefused("time go", 2, "run `labctl time hand`");
-        assertRefused("time slow", 1, "use full, tenth, hundredth, hand, next, go or lose");
+        assertRefused("time next", 2, "run `labctl time manual`");
+        assertRefused("time go", 2, "run `labctl time manual`");
+        assertRefused("time slow", 1, "use normal, 0.1x, 0.01x, manual, next, deliver or drop");
         assertRefused("time lose", 1, "`labctl time` lists them");
-        assertRefused("time go x", 1, "x is no number of a message");
+        assertRefused("time go x", 1, "x is not a message number");
         assertRefused("time full 3", 1, "takes no number");
         assertThat(labctl("time full").exitCode()).isZero();
         assertThat(labctl("time --json").out()).contains("\"changeable\" : false");
@@ -60,7 +62,7 @@ class TimeCommandTest {
         assertThat(labctl("status --json").out()).contains("\"time\" : \"hundredth\"");
         for (var verb :
                 List.of("bench", "compare add", "check --for 1s", "add", "replace turtle1")) {
-            assertRefused(verb, 2, "run `labctl time full` first");
+            assertRefused(verb, 2, "run `labctl time normal` first");
         }
     }
 

@@ -27,7 +27,7 @@ class ViewCommandTest {
     void withoutALabItSaysSoAndLeavesNothing() {
         var view = view("--terminal --for 1s");
 
-        assertThat(view.out()).matches("\\d\\d:\\d\\d:\\d\\d No lab is raised.\n");
+        assertThat(view.out()).matches("\\d\\d:\\d\\d:\\d\\d No lab exists.\n");
         assertThat(folder.resolve(".lab")).doesNotExist();
     }
 

@@ -21,11 +21,15 @@ import turtlelab.join.srv.DnsJava;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
 
-/** Publishing at a real name server that wants its updates signed. */
+/**
+ * Tests publishing to a real BIND server that requires signed updates.
+ */
 class BindTest {
     private static final Path NAMED = Path.of("/usr/sbin/named");
 
-    /** BIND listens on addresses that an interface has, not on any of loopback. */
+    /**
+ * BIND listens only on addresses assigned to an interface, not on any loopback address.
+ */
     private static final InetSocketAddress SERVER =
             new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 5355);
 

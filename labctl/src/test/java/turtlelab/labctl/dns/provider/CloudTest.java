@@ -45,7 +45,9 @@ class CloudTest {
         assertThat(fake.records.values()).allMatch(it -> it.path("ttl").asLong() == 600);
     }
 
-    /** Whoever takes the first record of the name takes a neighbour's. */
+    /**
+ * Deleting the first record with that name would delete another node's.
+ */
     @Test
     void onlyTheNodesOwnRecordsGo() {
         cloud().add(records.of("n1", "127.0.0.2"));

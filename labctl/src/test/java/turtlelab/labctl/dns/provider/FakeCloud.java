@@ -13,7 +13,9 @@ import java.net.InetSocketAddress;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** A DNS API in Cloudflare's shape with one zone, which counts and limits requests. */
+/**
+ * A fake Cloudflare-compatible DNS API with one zone, which counts and rate-limits requests.
+ */
 final class FakeCloud implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String RECORDS = "/client/v4/zones/z1/dns_records";

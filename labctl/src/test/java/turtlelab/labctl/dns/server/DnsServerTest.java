@@ -110,7 +110,9 @@ class DnsServerTest {
         assertThat(ask("lab.test", Type.NS).getSection(Section.ANSWER)).hasSize(1);
     }
 
-    /** Else whoever asks by TCP goes on with a server that was taken away. */
+    /**
+ * Otherwise a TCP client would keep using a server that was closed.
+ */
     @Test
     void aConversationEndsWithTheServer() throws IOException {
         zone.add(records.of("n1", "127.0.0.2"));
@@ -196,7 +198,7 @@ class DnsServerTest {
                 new AwaitRecords("lab.test", 1, time).missing(new AwaitRecords.Observer("n1", dns));
         assertThat(missing)
                 .isNotEmpty()
-                .allMatch(line -> line.endsWith("(a miss may be remembered for 7 s)"));
+                .allMatch(line -> line.endsWith("(a miss may be cached for 7 s)"));
     }
 
     @Test

@@ -53,14 +53,14 @@ ring; ad ae bc be cb cd da dc ea eb
 """
 isolat a; did you mean 'isolate'?
 kill leder; did you mean 'leader'?
-kill; write it so: kill WHO
-halves a; write it so: halves
+kill; expected: kill NODES
+halves a; expected: halves
 kill a --jitter 1s; kill takes no --jitter
 kill a --fur 1s; did you mean 'for'?
 kill a for 30; --for 30: use a time
 loss a 120%; use a share
 isolate a --one-way sideways; use one of in, out
-partition all; would hit nothing
+partition all; would affect nothing
 """)
     void aMistakeIsNamedWithItsCure(String written, String cure) {
         assertThatThrownBy(() -> FIVE.fault(Wish.parse(written), 1, 0))

@@ -21,7 +21,9 @@ import turtlelab.labctl.lab.look.NodeReport;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.stage.TestLabs;
 
-/** The real etcd in real processes: what labctl believes of nodes holds for a node not ours. */
+/**
+ * Tests with real etcd processes that labctl's assumptions about nodes also hold for etcd.
+ */
 class EtcdLabTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

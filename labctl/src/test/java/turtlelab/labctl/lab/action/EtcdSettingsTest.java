@@ -14,7 +14,9 @@ import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.setting.Settings;
 import turtlelab.labctl.stage.TestLabs;
 
-/** The real etcd is set as its lab is. */
+/**
+ * Tests that real etcd receives the lab's settings.
+ */
 class EtcdSettingsTest {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

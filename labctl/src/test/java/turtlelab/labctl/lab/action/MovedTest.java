@@ -68,7 +68,9 @@ class MovedTest {
         return opened;
     }
 
-    /** Starts the daemon, for the so manyth time with these data. */
+    /**
+ * Starts the daemon for the nth time on this data.
+ */
     private void launch(LiveLab where, int times) throws InterruptedException {
         where.launch(turtle);
         var keys = where.driver().place(turtle).data().resolve("keys");
@@ -112,7 +114,7 @@ class MovedTest {
         assertThat(old).doesNotExist();
         assertThat(progress.told())
                 .containsExactly(
-                        "this lab was %s/.lab before: it goes on with its data here"
+                        "this lab was moved from %s/.lab: it continues with its data here"
                                 .formatted(old));
         new Moved(moved, progress).tell(List.of());
         assertThat(progress.told()).hasSize(1);
@@ -147,7 +149,9 @@ class MovedTest {
         launch(moved, 2);
     }
 
-    /** Earlier releases began anew at the old place: nobody shall miss what was written there. */
+    /**
+ * Earlier releases started afresh at the old path, so the user must learn of data written there.
+ */
     @Test
     void whatWasWrittenToTheOldPlaceSinceIsPointedTo() throws Exception {
         stop(lab);
@@ -157,10 +161,12 @@ class MovedTest {
         assertThat(progress.told())
                 .last()
                 .isEqualTo(
-                        "what its nodes have written to %s/.lab since stays there".formatted(old));
+                        "data written to %s/.lab since the move stays there".formatted(old));
     }
 
-    /** Somebody's own choice of a disk is no sign of a move. */
+    /**
+ * A custom data dir does not indicate a move.
+ */
     @Test
     void dataThatAUserKeepsElsewhereStayThere() throws Exception {
         stop(lab);

@@ -18,7 +18,9 @@ import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.stage.TestLabs;
 
-/** A new lab gets the data of a snapshot from etcd's tool, here a script that notes its words. */
+/**
+ * Tests restoring a new lab with etcd's tool, replaced by a script that records its arguments.
+ */
 class RestoreTest {
     private static final String TOOL =
             """
@@ -96,7 +98,9 @@ class RestoreTest {
                 .hasMessageContaining("is the data dir of a turtled");
     }
 
-    /** The file says at which words the tool fails. */
+    /**
+ * The file names the arguments on which the tool fails.
+ */
     private void restore(String failsAt) throws Exception {
         var file = Files.writeString(folder.resolve("backup.db"), failsAt);
         new Restore(lab, Progress.silent()).from(file);

@@ -185,7 +185,7 @@ class StartTest {
         lab.signal(lab.lab().node("turtle3"), Signal.KILL);
         driver.outcasts.add("turtle3");
         start(nodes);
-        var cure = "it is no member of the cluster: run `labctl replace turtle3`";
+        var cure = "it is not a member of the cluster: run `labctl replace turtle3`";
         assertThat(progress.told()).contains("turtle3: " + cure);
         assertThat(Look.at(lab).allMembersHealthy()).isTrue();
         assertThatThrownBy(() -> start(List.of("turtle3")))
@@ -198,7 +198,7 @@ class StartTest {
         try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral("127.2.6.3"))) {
             assertThatThrownBy(() -> start(List.of("turtle1", "turtle2", "turtle3")))
                     .hasMessageContaining("turtle2: 127.2.6.3:2380 is held by process")
-                    .hasMessageContaining("cure: end it (kill " + ProcessHandle.current().pid());
+                    .hasMessageContaining("fix: stop it (kill " + ProcessHandle.current().pid());
             assertThat(driver.running()).isEmpty();
             start(List.of("turtle1", "turtle3"));
         }

@@ -17,7 +17,9 @@ import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** An ascent that fails where nodes get their places. */
+/**
+ * Tests an {@code up} that fails while creating nodes.
+ */
 class UpTest {
 
     @TempDir Path folder;

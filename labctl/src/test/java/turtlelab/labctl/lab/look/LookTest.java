@@ -15,7 +15,9 @@ import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
-/** What a look shows while a cluster is not quite there, and once it has fewer members. */
+/**
+ * Tests the status of a cluster that is still starting, and of one that has lost members.
+ */
 class LookTest {
 
     @TempDir Path folder;
@@ -81,6 +83,6 @@ class LookTest {
                 .extracting(NodeReport::health)
                 .containsExactly(Health.HEALTHY, Health.STOPPED, Health.REMOVED);
         assertThat(reports.getLast().reason())
-                .isEqualTo("it is no member of the cluster: run `labctl replace turtle3`");
+                .isEqualTo("it is not a member of the cluster: run `labctl replace turtle3`");
     }
 }

@@ -17,7 +17,7 @@ class LoopbackTest {
         assertThatThrownBy(() -> MAC.check(List.of("127.0.0.1", "127.0.0.2")))
                 .isInstanceOf(LabFailure.class)
                 .hasMessageContaining("this machine does not have 127.0.0.2")
-                .hasMessageEndingWith("cure: sudo ifconfig lo0 alias 127.0.0.2");
+                .hasMessageEndingWith("fix: sudo ifconfig lo0 alias 127.0.0.2");
     }
 
     @Test

@@ -68,9 +68,9 @@ class RoomTest {
                             nothing was started:
                               turtle1: 127.2.122.2:2379 is held by process %1$d \\(.*\\)
                               turtle1: 127.2.122.2:2380 is held by process %1$d \\(.*\\)
-                                cure: end it \\(kill %1$d\\), or take a free seat .*
-                              turtle3: data of another lab are in .*/.lab/turtle3/data
-                                cure: move them away, or remove them \\(rm -r .*data\\)\
+                                fix: stop it \\(kill %1$d\\), or take a free seat .*
+                              turtle3: data of another lab is in .*/.lab/turtle3/data
+                                fix: move it away, or remove it \\(rm -r .*data\\)\
                             """
                                     .formatted(pid));
         }
@@ -103,7 +103,9 @@ class RoomTest {
         assertThatCode(this::check).doesNotThrowAnyException();
     }
 
-    /** The port's holder works in a folder of a lab, which stops it in order. */
+    /**
+ * The port's holder runs in a lab's directory, so that lab can stop it gracefully.
+ */
     @Test
     void aNodeOfAnotherLabIsNamedWithItsLab() throws Exception {
         var other = open(folder.resolve("other lab"));

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.lab.Engine;
 
-/** Memory, on machines of files. */
+/**
+ * Tests the memory check with a fake {@code /proc}.
+ */
 class SuppliesTest {
 
     @TempDir Path folder;
@@ -35,7 +37,7 @@ class SuppliesTest {
     @Test
     void whatNodesTakeWhenTheyStartMustBeFree() throws IOException {
         assertThat(memory(8000, 400, "256m").isProblem()).isTrue();
-        assertThat(memory(8000, 400, "256m").cure()).contains("end other programs");
+        assertThat(memory(8000, 400, "256m").cure()).contains("close other programs");
     }
 
     @Test

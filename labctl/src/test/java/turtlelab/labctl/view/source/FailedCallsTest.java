@@ -29,8 +29,8 @@ class FailedCallsTest {
                                 count("Watch", "Canceled", "2"),
                                 count("Range", "OutOfRange", "1")))
                 .containsExactly(
-                        "t1 answers with an error: Put, Unavailable (3 times)",
-                        "t1 answers with an error: Range, OutOfRange");
+                        "t1 returns an error: Put, Unavailable (3 times)",
+                        "t1 returns an error: Range, OutOfRange");
     }
 
     @Test

@@ -34,7 +34,9 @@ import turtlelab.labctl.lab.action.Up;
 import turtlelab.labctl.render.Progress;
 import turtlelab.labctl.stage.TestLabs;
 
-/** On a real etcd, which has no lens: all that is seen here is seen from outside. */
+/**
+ * Runs on real etcd, which has no Raft inspector, so everything is observed from outside.
+ */
 class LookoutTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
 
@@ -55,7 +57,7 @@ class LookoutTest {
         var lab = LiveLab.on(TestLabs.threeTurtles(171).withNodes(1), state);
         Supplier<Optional<LiveLab>> raised = () -> state.raised().map(_ -> lab);
         try (var _ = new Lookout(raised, journal, Clock.SYSTEM, List.of())) {
-            await(() -> seen.contains(new Event.Caption("No lab is raised.")));
+            await(() -> seen.contains(new Event.Caption("No lab exists.")));
             try {
                 new Up(lab, Progress.silent(), LIMIT).run();
                 await(() -> journal.picture().member("turtle1").isPresent());
@@ -88,7 +90,9 @@ class LookoutTest {
         }
     }
 
-    /** Its watchers have threads of their own, so it is tried several times. */
+    /**
+ * Repeated several times, because the watchers run on their own threads.
+ */
     @RepeatedTest(10)
     void aLabThatIsThereIsToldBeforeAnythingAboutIt() throws InterruptedException {
         var lab = LiveLab.on(TestLabs.threeTurtles(172), new LabFolder(folder.resolve(".lab")));
@@ -103,7 +107,7 @@ class LookoutTest {
         var cut = Optional.of("x".repeat(KeyWatcher.SHOWN) + "…");
         await(() -> seen.contains(new Event.Key(2, "long", cut, false)));
 
-        int large = Thorough.times(2, 20); // the watcher rests for seconds after each
+        int large = Thorough.times(2, 20); // the watcher backs off for seconds after each
         for (int i = 0; i < 20; i++) {
             put(lab, "large", "x".repeat(i < large ? 1_200_000 : 1));
         }

@@ -37,7 +37,7 @@ class VitalsTest {
 
         vitals.silent();
         vitals.report();
-        assertThat(told).containsExactly(node(Condition.UNKNOWN, "it does not answer"));
+        assertThat(told).containsExactly(node(Condition.UNKNOWN, "it does not respond"));
     }
 
     @Test
@@ -47,14 +47,14 @@ class VitalsTest {
 
         time.pause(Duration.ofSeconds(1));
         vitals.report();
-        assertThat(told).endsWith(node(Condition.UNKNOWN, "it does not answer"));
+        assertThat(told).endsWith(node(Condition.UNKNOWN, "it does not respond"));
         assertThat(vitals.revision()).isEmpty();
     }
 
     @Test
     void itsComplaintIsItsOwn() {
         answer(0, false);
-        assertThat(told).endsWith(node(Condition.UNHEALTHY, "it knows no leader"));
+        assertThat(told).endsWith(node(Condition.UNHEALTHY, "it has no leader"));
         answer(2, true);
         assertThat(told).endsWith(node(Condition.UNHEALTHY, "the database is full"));
     }

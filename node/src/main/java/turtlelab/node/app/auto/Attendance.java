@@ -7,9 +7,7 @@ import turtlelab.join.cluster.ClusterRefused;
 import turtlelab.join.cluster.KeySpace;
 
 /**
- * A host's keys in the cluster, all under one lease: its name, its offer, where clients reach it.
- * Says so again and again, so a lost lease is back with its keys soon after the next beat. One
- * thread, but for {@link #beat}.
+ * A host's keys in the cluster, all under one lease: its name, its offer to be a member, its client URLs. Registration is repeated, so a lost lease and its keys are restored soon after the next keepalive. Single-threaded, except for {@link #beat}.
  */
 final class Attendance {
     private final HostConfig config;
@@ -17,7 +15,9 @@ final class Attendance {
     private volatile long lease;
     private boolean offered;
 
-    /** Whether the last beat failed, or found no lease. Until then, looks need not ask. */
+    /**
+ * Whether the last keepalive failed or found no lease. Only then must a poll check the lease.
+ */
     private volatile boolean doubted;
 
     Attendance(HostConfig config, String mark) {
@@ -25,7 +25,9 @@ final class Attendance {
         this.mark = mark;
     }
 
-    /** Another process has the name. */
+    /**
+ * Thrown when another process has registered the name.
+ */
     static final class NameTaken extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -38,10 +40,9 @@ final class Attendance {
     }
 
     /**
-     * Sees to it that there is a lease, and the keys.
-     *
-     * @param offers whether it offers to be a member now
-     */
+ * Ensures that the lease and the keys exist.
+ * @param offers whether the host currently offers to be a member
+ */
     void attend(KeySpace keys, boolean offers) throws IOException, ClusterRefused, NameTaken {
         if (lease == 0 || (doubted && !keys.keepAlive(lease))) {
             lease = keys.grant(config.lease().toSeconds());
@@ -57,7 +58,9 @@ final class Attendance {
         offered = wanted;
     }
 
-    /** The mark outlives the process, so one that was killed takes its own name back at once. */
+    /**
+ * The host ID is persistent, so a host that was killed reclaims its own name at once.
+ */
     private void claim(KeySpace keys) throws IOException, ClusterRefused, NameTaken {
         var key = AutoKeys.NAME + config.name();
         if (!keys.create(key, mark, lease)) {
@@ -81,8 +84,8 @@ final class Attendance {
     }
 
     /**
-     * Keeps the lease alive and looks at nothing else: whatever the host is busy with. Any thread.
-     */
+ * Only renews the lease, regardless of what the host is busy with. Thread-safe.
+ */
     void beat(KeySpace keys) throws IOException, ClusterRefused {
         var id = lease;
         if (id != 0) {
@@ -95,13 +98,17 @@ final class Attendance {
         }
     }
 
-    /** Takes the offer back and keeps the name. */
+    /**
+ * Withdraws the offer and keeps the name.
+ */
     void withdraw(KeySpace keys) throws IOException, ClusterRefused {
         keys.delete(AutoKeys.VOLUNTEER + config.name());
         offered = false;
     }
 
-    /** Ends the lease and all keys with it. */
+    /**
+ * Revokes the lease, which deletes all its keys.
+ */
     void leave(KeySpace keys) throws IOException, ClusterRefused {
         if (lease != 0) {
             keys.revoke(lease);

@@ -23,7 +23,9 @@ import turtlelab.node.app.flags.GoDuration;
 import turtlelab.node.app.flags.Settings;
 import turtlelab.node.base.UrlSet;
 
-/** Reads mgmt's flags, and says them in etcd's words for the server that a host may run. */
+/**
+ * A parser for mgmt's flags, which it translates to etcd's for the server that a host may run.
+ */
 public final class AutoFlags {
     private static final String CLIENT = "http://127.0.0.1:2379";
     private static final String PEER = "http://127.0.0.1:2380";
@@ -32,10 +34,9 @@ public final class AutoFlags {
     private AutoFlags() {}
 
     /**
-     * What the flags say; empty when this is no host of an automatic cluster.
-     *
-     * @throws ConfigFailure when they make no sense
-     */
+ * Parses the flags; empty if this is not a host of an automatic cluster.
+ * @throws ConfigFailure when they are invalid
+ */
     public static Optional<HostConfig> read(Settings settings) throws ConfigFailure {
         return isWanted(settings) ? Optional.of(host(settings)) : Optional.empty();
     }
@@ -57,8 +58,7 @@ public final class AutoFlags {
     private static HostConfig host(Settings settings) throws ConfigFailure {
         if (!settings.truth("enable-grpc-gateway")) {
             throw ConfigFailure.refused(
-                    "hosts of an automatic cluster speak through the gateway: leave out"
-                            + " --enable-grpc-gateway=false");
+                    "hosts of an automatic cluster need the gateway: leave out --enable-grpc-gateway=false");
         }
         for (var flag :
                 List.of(
@@ -70,7 +70,7 @@ public final class AutoFlags {
                         "wal-dir")) {
             if (settings.isGiven(flag)) {
                 throw ConfigFailure.refused(
-                        "--%s does not go with automatic clustering: choose one".formatted(flag));
+                        "--%s cannot be combined with automatic clustering: choose one".formatted(flag));
             }
         }
         var name = name(settings);
@@ -83,7 +83,7 @@ public final class AutoFlags {
         }
         var server = !settings.truth("no-server");
         if (!server && seeds.isEmpty()) {
-            throw ConfigFailure.refused("--no-server needs --seeds: where to be a client");
+            throw ConfigFailure.refused("--no-server needs --seeds: the cluster to connect to");
         }
         var directory = settings.isGiven("data-dir") ? settings.text("data-dir") : name + ".etcd";
         return new HostConfig(
@@ -201,7 +201,9 @@ public final class AutoFlags {
         return GoDuration.parse(settings.text(flag)).orElse(Duration.ZERO);
     }
 
-    /** The settings of the server, in etcd's words. */
+    /**
+ * The server's settings, as etcd flags.
+ */
     public static Settings asEtcds(Settings settings, HostConfig host) {
         var client = String.join(",", host.addresses().client());
         var peer = String.join(",", host.addresses().peer());

@@ -24,9 +24,7 @@ import turtlelab.node.app.auto.Servers.Birth;
 import turtlelab.node.app.auto.Servers.Server;
 
 /**
- * A host of an automatic cluster. It looks at levels, as the leader's loop does: when it finds
- * itself among the members without a server, it starts one; when its member is gone, it stops the
- * server, puts the data aside and goes on volunteering. One thread runs it; another may stop it.
+ * A host of an automatic cluster. Like the leader's reconciler it is level-triggered: if it is a member without a server, it starts one; once its member is removed, it stops the server, archives the data and keeps volunteering. One thread runs it; another may stop it.
  */
 public final class Host implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Host.class);
@@ -36,7 +34,9 @@ public final class Host implements AutoCloseable {
     private static final Duration ANSWER = Duration.ofSeconds(2);
     private static final Duration LEAVING = Duration.ofSeconds(8);
 
-    /** The list may come from a member that lags; the server itself is told for certain. */
+    /**
+ * The member list may come from a lagging member; only the server's own notice is certain.
+ */
     private static final int ENOUGH_ABSENCES = 20;
 
     private final HostConfig config;
@@ -68,12 +68,11 @@ public final class Host implements AutoCloseable {
     }
 
     /**
-     * Runs until it is stopped; then it has left the cluster in good order.
-     *
-     * @param begun is told once, when the host is a client of its cluster or its server listens
-     */
+ * Runs until stopped, then leaves the cluster gracefully.
+ * @param begun called once, when the host is a client of its cluster or its server listens
+ */
     public void run(Runnable begun) throws Exception {
-        Thread.ofVirtual().name("attendance").start(this::beat);
+        Thread.ofVirtual().name("auto-keepalive").start(this::beat);
         try {
             begin();
             begun.run();
@@ -87,7 +86,9 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** A server may take its time to start, and the lease must not run out meanwhile. */
+    /**
+ * Runs on its own thread: a server may start slowly, and the lease must not expire meanwhile.
+ */
     private void beat() {
         try {
             var third = config.lease().dividedBy(BEATS_PER_LEASE);
@@ -95,7 +96,7 @@ public final class Host implements AutoCloseable {
                 try {
                     attendance.beat(new KeySpace(cluster()));
                 } catch (IOException | ClusterRefused e) {
-                    LOG.debug("no keepalive this time", e);
+                    LOG.debug("keepalive failed", e);
                 }
             }
         } catch (InterruptedException _) {
@@ -103,7 +104,9 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** The first host founds; one with data goes on with it, whoever else is up. */
+    /**
+ * The first host bootstraps a cluster; a host with data restarts from it, whatever else is up.
+ */
     private void begin() throws Exception {
         if (endpoints.isEmpty() || servers.hasData()) {
             endpoints = with(config.addresses().client(), endpoints);
@@ -111,7 +114,7 @@ public final class Host implements AutoCloseable {
         if (servers.hasData()) {
             server = servers.start(new Birth.Resuming());
         } else if (endpoints.equals(config.addresses().client())) {
-            LOG.info("no seeds: {} founds a cluster of one", config.name());
+            LOG.info("no seeds: {} bootstraps a cluster of one", config.name());
             server = servers.start(new Birth.Founding());
         } else {
             LOG.info("{} is a client of the cluster at {}", config.name(), endpoints);
@@ -138,7 +141,7 @@ public final class Host implements AutoCloseable {
             serve(members);
             tell("");
         } catch (IOException | ClusterRefused e) {
-            tell("the cluster does not answer: " + e.getMessage());
+            tell("the cluster does not respond: " + e.getMessage());
         }
     }
 
@@ -146,7 +149,9 @@ public final class Host implements AutoCloseable {
         return new Cluster(endpoints, ANSWER);
     }
 
-    /** Voters answer; a learner refuses linearizable reads. One's own comes first. */
+    /**
+ * Uses the voters as endpoints, its own first; a learner rejects linearizable reads.
+ */
     private void follow(List<Member> members) throws IOException, LoopbackAdvertised {
         refuseLoopback(members);
         var urls = new LinkedHashSet<String>();
@@ -159,19 +164,23 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** Others would look for it on their own machines. */
+    /**
+ * Remote members would connect to their own machines.
+ */
     private void refuseLoopback(List<Member> members) throws LoopbackAdvertised {
         var peers = config.addresses().peer();
         var others = members.stream().flatMap(it -> it.peerUrls().stream()).toList();
         if (config.server() && Loopback.misleads(peers, others)) {
             throw new LoopbackAdvertised(
-                    "%s would be told to members elsewhere, who cannot reach it: give --server-urls"
+                    "cannot advertise loopback URL %s to members on other hosts; set --server-urls"
                                     .formatted(String.join(",", peers))
-                            + " an address of the network");
+                            + " to a routable address");
         }
     }
 
-    /** A founder writes down that it is one, and how many there shall be; others never do. */
+    /**
+ * Only the bootstrapping host records its own nomination and the desired cluster size.
+ */
     private void found(KeySpace keys, List<Member> members) throws IOException, ClusterRefused {
         var alone = server != null && members.size() == 1 && own(members).isPresent();
         if (alone && keys.get(AutoKeys.NOMINATED + config.name()).isEmpty()) {
@@ -192,8 +201,8 @@ public final class Host implements AutoCloseable {
     }
 
     /**
-     * Its member has run and its data is gone: only once that member is removed may it offer again.
-     */
+ * Whether its member has run but lost its data; it may offer again only once that is removed.
+ */
     private boolean isForgotten(List<Member> members) {
         return server == null && own(members).filter(Member::started).isPresent();
     }
@@ -212,7 +221,9 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** A start that fails is tried again while the start lease runs; then others get the seat. */
+    /**
+ * A failed start is retried until the start lease expires; then another host is nominated.
+ */
     private void start(List<Member> members) throws Exception {
         servers.setAside().ifPresent(path -> LOG.info("old data is in {} now", path));
         var list =
@@ -224,7 +235,7 @@ public final class Host implements AutoCloseable {
         } catch (InterruptedException e) {
             throw e;
         } catch (Exception e) {
-            LOG.warn("the server of {} does not start yet: {}", config.name(), e.getMessage());
+            LOG.warn("the server of {} cannot start yet: {}", config.name(), e.getMessage());
         }
     }
 
@@ -236,7 +247,7 @@ public final class Host implements AutoCloseable {
         if (old.removed().isDone() && !old.removed().join()) {
             throw new IllegalStateException("the server failed; see the log above");
         }
-        LOG.info("{} is no member any more: stopping its server", config.name());
+        LOG.info("{} is no longer a member: stopping its server", config.name());
         server = null;
         absences = 0;
         close(old);
@@ -250,10 +261,8 @@ public final class Host implements AutoCloseable {
     }
 
     /**
-     * Takes the offer back and waits for the leader to let its member go, so that nobody has to
-     * find out that it is dead, and notes where the others are: one day it may be started again.
-     * The last one just stops, with its data.
-     */
+ * Withdraws the offer and waits for the leader to remove its member, so that no failure detection is needed, and saves the others' endpoints for a later restart. The last member just stops and keeps its data.
+ */
     private void leave() throws Exception {
         var begin = Clock.SYSTEM.nanos();
         try {
@@ -264,14 +273,14 @@ public final class Host implements AutoCloseable {
                     && seen().size() > 1
                     && Clock.SYSTEM.since(begin).compareTo(LEAVING) < 0
                     && !hurry.await(pause.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.debug("waiting to be let go");
+                LOG.debug("waiting for member removal");
             }
             if (server != null && server.removed().isDone()) {
                 retire(server);
             }
             attendance.leave(new KeySpace(new Cluster(others(), ANSWER)));
         } catch (IOException | ClusterRefused e) {
-            LOG.warn("left without a word to the cluster: {}", e.getMessage());
+            LOG.warn("could not deregister from the cluster: {}", e.getMessage());
         }
     }
 
@@ -298,7 +307,9 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** Where the server is reached would lead nobody there. */
+    /**
+ * Thrown when a loopback URL would be advertised to remote members.
+ */
     static final class LoopbackAdvertised extends Exception {
         private static final long serialVersionUID = 1;
 
@@ -307,12 +318,16 @@ public final class Host implements AutoCloseable {
         }
     }
 
-    /** Makes it leave, and does not wait for it. Any thread. */
+    /**
+ * Requests a graceful shutdown without waiting for it. Thread-safe.
+ */
     public void depart() {
         stop.countDown();
     }
 
-    /** Makes it stop waiting to be let go: others will have to find out that it has gone. */
+    /**
+ * Stops waiting for member removal; the others must then detect that the host is gone.
+ */
     public void hurry() {
         hurry.countDown();
     }
@@ -321,12 +336,16 @@ public final class Host implements AutoCloseable {
         return hurry.getCount() == 0;
     }
 
-    /** Whether it has left within that time. */
+    /**
+ * Returns whether it has stopped within the timeout.
+ */
     public boolean awaitEnd(Duration longest) throws InterruptedException {
         return ended.await(longest.toMillis(), TimeUnit.MILLISECONDS);
     }
 
-    /** Makes it leave, and waits until it has. */
+    /**
+ * Shuts down gracefully, and waits until that is done.
+ */
     @Override
     public void close() throws InterruptedException {
         depart();

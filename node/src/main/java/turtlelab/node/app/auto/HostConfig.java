@@ -6,14 +6,13 @@ import java.util.List;
 import turtlelab.join.auto.Pace;
 
 /**
- * What a host of an automatic cluster is told at start.
- *
- * @param name its own, and its member's
+ * The startup configuration of a host of an automatic cluster.
+ * @param name of the host and of its member
  * @param seeds client URLs of an existing cluster; empty for the first host
- * @param idealSize what the first host asks for
+ * @param idealSize the cluster size that the first host requests
  * @param server whether it may become a member
- * @param lease how long the others wait for a host that is silent
- * @param pace of the loop while it leads
+ * @param lease how long the others wait for an unresponsive host
+ * @param pace the reconciler's settings while this host is leader
  */
 public record HostConfig(
         String name,
@@ -29,7 +28,9 @@ public record HostConfig(
         seeds = List.copyOf(seeds);
     }
 
-    /** Where its member is reached. */
+    /**
+ * The URLs of its member.
+ */
     public record Addresses(List<String> client, List<String> peer) {
         public Addresses {
             client = List.copyOf(client);

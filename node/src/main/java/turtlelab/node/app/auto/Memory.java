@@ -11,8 +11,7 @@ import java.util.UUID;
 import turtlelab.join.base.Json;
 
 /**
- * What a host keeps beside its member's data: its mark, which tells it from another process of the
- * same name, and where the cluster was last seen, so that it finds it again without seeds.
+ * The file that a host keeps next to its member's data: an ID that distinguishes it from another process of the same name, and the cluster's last known endpoints, to reconnect without seeds.
  */
 final class Memory {
     private final Path file;
@@ -44,7 +43,9 @@ final class Memory {
         return endpoints;
     }
 
-    /** Notes where the cluster is now. */
+    /**
+ * Saves the cluster's current endpoints.
+ */
     void remember(List<String> now) throws IOException {
         if (now.equals(endpoints) || now.isEmpty()) {
             return;

@@ -7,7 +7,9 @@ import java.util.Locale;
 import java.util.Map;
 import turtlelab.node.app.flags.Flag;
 
-/** mgmt's variables, as other names of ours; a flag or our own name for it is stronger. */
+/**
+ * The mapping of mgmt's variables to ours; a flag or our own variable overrides them.
+ */
 public final class MgmtEnvironment {
     private static final String PREFIX = "MGMT_";
     private static final List<String> FLAGS =
@@ -24,10 +26,9 @@ public final class MgmtEnvironment {
     private MgmtEnvironment() {}
 
     /**
-     * The environment with those variables under etcd's names.
-     *
-     * @param onCommandLine flags whose variables count for nothing
-     */
+ * The environment with those variables under etcd's names.
+ * @param onCommandLine flags whose variables are ignored
+ */
     public static Map<String, String> in(
             Map<String, String> environment, Collection<Flag> onCommandLine) {
         var all = new HashMap<>(environment);

@@ -3,29 +3,47 @@ package turtlelab.node.app.auto;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** The port to this host's own server: started and stopped any number of times. */
+/**
+ * A launcher for this host's own server, which may be started and stopped any number of times.
+ */
 public interface Servers {
-    /** How a server comes to life. */
+    /**
+ * How a server starts.
+ */
     sealed interface Birth {
-        /** It founds a cluster of one. */
+        /**
+ * Bootstraps a cluster of one.
+ */
         record Founding() implements Birth {}
 
-        /** It joins members, {@code name=url,...}, its own entry among them. */
+        /**
+ * Joins these members, {@code name=url,...}, which include its own entry.
+ */
         record Joining(String members) implements Birth {}
 
-        /** It goes on with its data. */
+        /**
+ * Restarts from existing data.
+ */
         record Resuming() implements Birth {}
     }
 
-    /** A server that runs. */
+    /**
+ * A running server.
+ */
     interface Server extends AutoCloseable {
-        /** Completes when it has to end: true when its member was removed, false when it failed. */
+        /**
+ * Completes when it must stop: true if its member was removed, false if it failed.
+ */
         CompletableFuture<Boolean> removed();
 
-        /** Its member's identity. */
+        /**
+ * Its member ID.
+ */
         long member();
 
-        /** Hands leadership over, syncs and stops; what is on disk stays. */
+        /**
+ * Transfers leadership, syncs and stops; the data stays on disk.
+ */
         @Override
         void close() throws Exception;
     }
@@ -34,12 +52,13 @@ public interface Servers {
     boolean hasData() throws Exception;
 
     /**
-     * Starts the server.
-     *
-     * @throws Exception with a message for people when it cannot
-     */
+ * Starts the server.
+ * @throws Exception with a user-facing message when it cannot
+ */
     Server start(Birth birth) throws Exception;
 
-    /** Puts the data of a removed member aside; where it is now, empty when there was none. */
+    /**
+ * Archives a removed member's data; returns the new path, or empty if there was no data.
+ */
     Optional<String> setAside() throws Exception;
 }

@@ -1,6 +1,8 @@
 package turtlelab.node.app.flags;
 
-/** The node cannot start as asked: what to print, and the exit code that goes with it. */
+/**
+ * An invalid node configuration, with the message to print and the exit code.
+ */
 public final class ConfigFailure extends Exception {
     private static final long serialVersionUID = 1;
 
@@ -16,12 +18,16 @@ public final class ConfigFailure extends Exception {
         return new ConfigFailure(message, true);
     }
 
-    /** Values that do not go together or cannot be used: exit code 1. */
+    /**
+ * Conflicting or unusable values: exit code 1.
+ */
     public static ConfigFailure refused(String message) {
         return new ConfigFailure(message, false);
     }
 
-    /** A refusal in the frame that etcd puts around its flag checks, with our own name in it. */
+    /**
+ * An error in the format of etcd's flag verification, with our own program name.
+ */
     public static ConfigFailure verifying(String what) {
         return refused("error verifying flags, " + what + ". See 'turtled --help'.");
     }

@@ -20,8 +20,7 @@ import turtlelab.join.yaml.TreeReader;
 import turtlelab.join.yaml.YamlTree;
 
 /**
- * etcd's YAML file of settings. A key that nobody knows is only a warning: etcd passes over it, and
- * files of its later versions have some.
+ * A reader for etcd's YAML config file. An unknown key is only a warning: etcd ignores it, and files for later etcd versions have some.
  */
 final class ConfigFile {
     private static final Set<String> NO_KEYS = Set.of("config-file", "env-file", "version");
@@ -39,10 +38,9 @@ final class ConfigFile {
     }
 
     /**
-     * Reads a file.
-     *
-     * @throws ConfigFailure when it cannot be read or has a mistake; names the line
-     */
+ * Reads a file.
+ * @throws ConfigFailure when it cannot be read or is invalid; names the line
+ */
     static ConfigFile read(Path file) throws ConfigFailure {
         try {
             var tree = TreeReader.read(SavedText.read(file), TreeReader.Aliases.FOLLOWED);
@@ -58,7 +56,9 @@ final class ConfigFile {
         }
     }
 
-    /** By the names of flags, as these take them. */
+    /**
+ * The values in command-line form, by flag name.
+ */
     Map<String, String> values() {
         var values = new LinkedHashMap<String, String>();
         entries.forEach((flag, entry) -> values.put(flag, entry.value()));
@@ -69,7 +69,9 @@ final class ConfigFile {
         return List.copyOf(warnings);
     }
 
-    /** A line for each key of which a message speaks, by its flag's name or by its value. */
+    /**
+ * A location line for each key that the message mentions, by its flag name or its value.
+ */
     String placesIn(String message) {
         return entries.entrySet().stream()
                 .filter(it -> speaksOf(message, it.getKey(), it.getValue().value()))
@@ -113,10 +115,10 @@ final class ConfigFile {
         var home = ConfigKeys.placeOf(name).split("\\.", -1);
         boolean isStray = inSection.isEmpty() && home.length > 1;
         if (isStray && sets(flag, text)) {
-            // etcd passes over it, and serves without the protection that was asked for.
+            // etcd ignores it, and serves without the requested protection.
             throw wrong(place, "write it as %s, indented below %s:".formatted(home[1], home[0]));
         }
-        // As in etcd, the default list of members gives way to a name and to discovery.
+        // As in etcd, a name or discovery overrides the default member list.
         boolean givesWay = name.equals("initial-cluster") && !sets(flag, text);
         if (!text.isEmpty() && !isStray && !givesWay) {
             entries.put(name, new Entry(place, text));

@@ -10,11 +10,15 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.join.yaml.ConfigKeys;
 
-/** A value of etcd's YAML file as the text that its flag takes. */
+/**
+ * A converter from a value in etcd's YAML file to the text that its flag accepts.
+ */
 final class ConfigValue {
     private static final Set<String> WITH_COMMAS = Set.of("initial-cluster", "host-whitelist");
 
-    /** Templates write large numbers so: {@code 8.589934592e+09}. */
+    /**
+ * Templates write large numbers like this: {@code 8.589934592e+09}.
+ */
     private static final Pattern DECIMAL =
             Pattern.compile("[+-]?[0-9]{1,30}(\\.[0-9]{0,30})?([eE][+-]?[0-9]{1,2})?");
 
@@ -46,7 +50,7 @@ final class ConfigValue {
     private static String single(JsonNode value) {
         if (value.isContainerNode()) {
             throw new IllegalArgumentException(
-                    "more keys or lists stand in it: write its value behind the colon");
+                    "it contains nested keys or lists: write its value after the colon");
         }
         return value.isNull() ? "" : value.asText().strip();
     }
@@ -82,7 +86,9 @@ final class ConfigValue {
         };
     }
 
-    /** As YAML 1.1 reads a number, which is how etcd does. */
+    /**
+ * Parses a number as YAML 1.1 does, like etcd.
+ */
     private static Optional<String> whole(String text) {
         var digits = text.replace("_", "");
         if (OCTAL.matcher(digits).matches()) {
@@ -101,7 +107,7 @@ final class ConfigValue {
     private static String cure(FlagKind kind, String refusal) {
         return switch (kind) {
             case BOOL -> "write true or false";
-            case UINT -> "write a whole number from 0 on, without a unit";
+            case UINT -> "write a non-negative whole number, without a unit";
             case INT -> "write a whole number, without a unit";
             case DURATION -> "write a number of nanoseconds, such as 5000000000 for 5s";
             case CLUSTER_STATE -> "write new or existing";

@@ -7,7 +7,9 @@ import turtlelab.join.base.EnvLines;
 import turtlelab.join.base.EnvLines.Assignment;
 import turtlelab.join.base.SavedText;
 
-/** The node's file of settings: a line {@code KEY="value"} each. A later one wins. */
+/**
+ * A reader for the node's settings file of {@code KEY="value"} lines. A later line wins.
+ */
 final class EnvFile {
 
     private EnvFile() {}

@@ -9,13 +9,19 @@ import java.util.Locale;
  * @param defaultText in the form a user would write
  */
 public record Flag(String name, FlagKind kind, String defaultText, Support support, String help) {
-    /** What the node makes of a flag. */
+    /**
+ * How far the node supports a flag.
+ */
     public enum Support {
         /** It means what it means in etcd. */
         WORKS,
-        /** Taken with a warning: leaving it out harms nobody. */
+        /**
+ * Accepted with a warning, since ignoring it is harmless.
+ */
         IGNORED,
-        /** Refused when set: a node without it would not be what was asked for. */
+        /**
+ * Rejected when set, since ignoring it would not give the requested behaviour.
+ */
         REFUSED
     }
 

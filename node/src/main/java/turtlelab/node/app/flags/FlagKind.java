@@ -7,10 +7,14 @@ import java.util.function.Consumer;
 import turtlelab.node.base.QuotationMarks;
 import turtlelab.node.base.UrlSet;
 
-/** How the value of a flag is read, with the refusals of Go's flag package and etcd's own types. */
+/**
+ * The type of a flag's value, with the parse errors of Go's flag package and etcd's own types.
+ */
 public enum FlagKind {
     TEXT,
-    /** May come several times; split at commas, semicolons and blanks. */
+    /**
+ * May be repeated; split at commas, semicolons and spaces.
+ */
     LIST,
     BOOL,
     /** Zero or a positive whole number. */
@@ -20,7 +24,9 @@ public enum FlagKind {
     DURATION,
     /** A comma-separated list of URLs; may be empty. */
     URLS,
-    /** The same, with those of Unix sockets. */
+    /**
+ * The same, but Unix socket URLs are also allowed.
+ */
     CLIENT_URLS,
     /** A comma-separated list of URLs and {@code *}. */
     ORIGINS,
@@ -34,7 +40,9 @@ public enum FlagKind {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
 
-    /** Why the value cannot be read; empty when it can. */
+    /**
+ * The parse error for this value; empty if it is valid.
+ */
     public Optional<String> refusal(String value) {
         return plainRefusal(value).map(it -> QuotationMarks.explain(value, it));
     }
@@ -59,7 +67,9 @@ public enum FlagKind {
         };
     }
 
-    /** Reads one of Go's spellings of a truth value. */
+    /**
+ * Parses one of Go's spellings of a boolean.
+ */
     public static boolean truth(String value) {
         return TRUE.contains(value);
     }

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Command lines as Go's flag package reads them: one or two dashes, {@code --x=y} or {@code --x y};
- * a truth value only by {@code =}; the last of several wins.
+ * A command-line parser like Go's flag package: one or two dashes, {@code --x=y} or {@code --x y}; a boolean value only with {@code =}; the last occurrence wins.
  */
 public final class FlagParser {
     private final Map<Flag, String> values = new LinkedHashMap<>();
@@ -19,14 +18,15 @@ public final class FlagParser {
         this.words = new ArrayDeque<>(words);
     }
 
-    /** What the command line said. {@code help} wins over everything else. */
+    /**
+ * A parsed command line. {@code help} overrides everything else.
+ */
     public record CommandLine(Map<Flag, String> values, boolean help) {}
 
     /**
-     * Reads a command line.
-     *
-     * @throws ConfigFailure in Go's and etcd's words
-     */
+ * Parses a command line.
+ * @throws ConfigFailure with Go's and etcd's messages
+ */
     public static CommandLine parse(List<String> words) throws ConfigFailure {
         var parser = new FlagParser(words);
         while (!parser.help && parser.next()) {

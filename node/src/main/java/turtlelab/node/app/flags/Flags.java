@@ -15,8 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Every flag of etcd 3.4 and our own few, once. They stand in {@code flags.txt} under the titles of
- * their groups, a line {@code name|kind|default|support|help} each.
+ * The catalog of etcd 3.4's flags and our own few. They are defined in {@code flags.txt} under group titles, one {@code name|kind|default|support|help} line each.
  */
 public final class Flags {
 
@@ -26,7 +25,9 @@ public final class Flags {
 
     private Flags() {}
 
-    /** Flags that are told together. */
+    /**
+ * A section of the help text.
+ */
     public record Group(String title, List<Flag> flags) {}
 
     /** In the order of the help text. */
@@ -43,7 +44,9 @@ public final class Flags {
         return Optional.ofNullable(BY_NAME.get(name));
     }
 
-    /** The flag behind {@code ETCD_DATA_DIR}. */
+    /**
+ * The flag for a variable such as {@code ETCD_DATA_DIR}.
+ */
     public static Optional<Flag> ofVariable(String variable) {
         if (!variable.startsWith("ETCD_") || !variable.equals(variable.toUpperCase(Locale.ROOT))) {
             return Optional.empty();

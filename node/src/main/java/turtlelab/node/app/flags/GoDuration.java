@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Durations as Go writes them: {@code 5s}, {@code 1h30m}, {@code 1.5h}, {@code 0}. */
+/**
+ * A parser for Go durations: {@code 5s}, {@code 1h30m}, {@code 1.5h}, {@code 0}.
+ */
 public final class GoDuration {
     private static final Pattern PART =
             Pattern.compile("([0-9]+\\.?[0-9]*|\\.[0-9]+)(ns|us|µs|ms|s|m|h)");

@@ -1,6 +1,8 @@
 package turtlelab.node.app.flags;
 
-/** Texts in quotes, as Go's {@code %q} prints them: nothing a user types can forge a log line. */
+/**
+ * A quoting function like Go's {@code %q}, so that user input cannot forge a log line.
+ */
 public final class Quoted {
     private Quoted() {}
 

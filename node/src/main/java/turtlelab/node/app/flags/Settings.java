@@ -12,9 +12,7 @@ import java.util.TreeMap;
 import turtlelab.node.base.UrlSet;
 
 /**
- * The value of every flag: from the command line, else the environment, else the file, else its
- * default. A flag in both command line and environment is refused, as in etcd; a file is simply
- * weaker. etcd's YAML file stands alone: beside it no other source counts.
+ * The effective value of every flag: from the command line, else the environment, else the env file, else its default. A flag in both command line and environment is rejected, as in etcd; the file just has lower precedence. With etcd's YAML file, all other sources are ignored.
  */
 public final class Settings {
     private static final String CONFIG_FILE = "config-file";
@@ -28,10 +26,9 @@ public final class Settings {
     }
 
     /**
-     * Joins the sources.
-     *
-     * @throws ConfigFailure when a value cannot be read, sources conflict, or a flag is refused
-     */
+ * Merges the sources.
+ * @throws ConfigFailure when a value is invalid, sources conflict, or a flag is rejected
+ */
     public static Settings of(Map<Flag, String> commandLine, Map<String, String> environment)
             throws ConfigFailure {
         var settings = new Settings(Optional.empty());
@@ -62,7 +59,7 @@ public final class Settings {
                         .toList();
         if (!ignored.isEmpty()) {
             settings.warnings.add(
-                    "beside --config-file, flags and variables are ignored (%s): set them in %s"
+                    "with --config-file, flags and variables are ignored (%s): set them in %s"
                             .formatted(String.join(", ", ignored), text(CONFIG_FILE)));
         }
         settings.warnings.addAll(file.warnings());
@@ -73,7 +70,9 @@ public final class Settings {
         return configFile.isPresent();
     }
 
-    /** The same refusal; with the lines of which it speaks, where they are in a YAML file. */
+    /**
+ * Adds the YAML file locations of the keys that the error mentions, if there is such a file.
+ */
     public ConfigFailure placed(ConfigFailure failure) {
         var message = String.valueOf(failure.getMessage());
         return configFile
@@ -81,7 +80,9 @@ public final class Settings {
                 .orElse(failure);
     }
 
-    /** These settings with others put over them. */
+    /**
+ * A copy with these values overridden.
+ */
     public Settings with(Map<String, String> others) {
         var all = new Settings(configFile);
         all.given.putAll(given);
@@ -90,7 +91,9 @@ public final class Settings {
         return all;
     }
 
-    /** What a user should know, in order; not fatal. */
+    /**
+ * The non-fatal warnings, in order.
+ */
     public List<String> warnings() {
         return List.copyOf(warnings);
     }
@@ -195,11 +198,9 @@ public final class Settings {
     }
 
     /**
-     * Refuses what must not be left out silently. Called after etcd's own checks, whose words come
-     * first.
-     *
-     * @throws ConfigFailure naming the flag
-     */
+ * Rejects unsupported flags that must not be ignored silently. Called after etcd's own checks, whose errors take precedence.
+ * @throws ConfigFailure naming the flag
+ */
     public void refuseUnsupported() throws ConfigFailure {
         for (var flag : Flags.all()) {
             var set = isGiven(flag.name()) && !text(flag.name()).equals(flag.defaultText());

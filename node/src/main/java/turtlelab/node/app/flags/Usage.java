@@ -10,7 +10,7 @@ public final class Usage {
                 Start a node.
 
               turtled --config-file FILE
-                Start a node by etcd's YAML file; other flags and variables are ignored.
+                Start a node from etcd's YAML file; other flags and variables are ignored.
 
               turtled --version
                 Show the versions.
@@ -19,7 +19,7 @@ public final class Usage {
                 Show this text.
 
               turtled snapshot --help
-                Look into a snapshot, or restore one.
+                Inspect a snapshot, or restore one.
 
             Flags are etcd 3.4's unless they say otherwise. Instead of a flag, its variable can be
             set in the environment (ETCD_DATA_DIR for --data-dir), or in the file that --env-file

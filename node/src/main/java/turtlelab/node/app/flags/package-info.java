@@ -1,4 +1,6 @@
-/** etcd's flags: names, values, and where they may come from; knows nothing of the node. */
+/**
+ * etcd's flags: their names, values and sources. Independent of the rest of the node.
+ */
 @NullMarked
 package turtlelab.node.app.flags;
 

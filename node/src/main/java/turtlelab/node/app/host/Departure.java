@@ -11,10 +11,7 @@ import turtlelab.node.app.auto.Host;
 import turtlelab.node.app.supervisor.Supervisor;
 
 /**
- * Ctrl-C and SIGTERM, each time they come. The first: the host leaves in good order, and its member
- * is let go. The second: it stops in good order and does not wait to be let go. The third: the
- * process ends at once, as it does when leaving takes too long. A shutdown hook would hear the
- * first alone, so the signals themselves are taken. Each comes on a thread of its own.
+ * A handler for repeated Ctrl-C and SIGTERM. On the first, the host leaves gracefully and its member is removed. On the second, it stops gracefully without waiting for the removal. On the third, or after a timeout, the process exits at once. A shutdown hook would see only the first, so the signals are handled directly. Each arrives on its own thread.
  */
 final class Departure {
     private static final Logger LOG = LoggerFactory.getLogger(Departure.class);
@@ -34,9 +31,8 @@ final class Departure {
     }
 
     /**
-     * From now on the signals make this host leave. The only class that hears of a signal more than
-     * once is one that javac warns of wherever it is named, so it is found by its name.
-     */
+ * Installs the handler for this host. The only API for repeated signals causes a javac warning wherever it is referenced, so it is loaded by reflection.
+ */
     static void onSignals(Host host, Supervisor supervisor) throws ReflectiveOperationException {
         var departure = new Departure(host, supervisor);
         var signal = Class.forName("sun.misc.Signal");
@@ -52,30 +48,32 @@ final class Departure {
         }
     }
 
-    /** Nothing but a signal calls what hears it; it returns nothing. */
+    /**
+ * The proxy's target, called only for signals; always returns null.
+ */
     private @Nullable Object hear() {
         switch (heard.incrementAndGet()) {
             case 1 -> leave();
             case 2 -> {
-                LOG.warn("in a hurry: stopping without waiting to be let go");
+                LOG.warn("second signal: stopping without waiting for member removal");
                 host.hurry();
             }
-            default -> end("told three times");
+            default -> end("third signal");
         }
         return null;
     }
 
     private void leave() {
-        LOG.info("leaving; told once more it hurries, and a third time ends it at once");
+        LOG.info("leaving the cluster; a second signal skips member removal, a third exits at once");
         supervisor.stopping();
         host.depart();
-        Thread.ofPlatform().daemon().name("leaving").start(this::awaitEnd);
+        Thread.ofPlatform().daemon().name("auto-shutdown").start(this::awaitEnd);
     }
 
     private void awaitEnd() {
         try {
             if (!host.awaitEnd(LONGEST)) {
-                end("leaving takes too long");
+                end("shutdown timed out");
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -83,7 +81,7 @@ final class Departure {
     }
 
     private static void end(String why) {
-        LOG.warn("{}: ending at once; what was acknowledged is on disk", why);
+        LOG.warn("{}: exiting at once; acknowledged writes are on disk", why);
         Runtime.getRuntime().halt(FAILED);
     }
 }

@@ -10,7 +10,9 @@ import turtlelab.node.app.supervisor.Supervisor;
 import turtlelab.node.base.DiskTrouble;
 import turtlelab.node.base.Time;
 
-/** The life of the process around a host of an automatic cluster. */
+/**
+ * The process lifecycle of a host of an automatic cluster.
+ */
 public final class HostDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(HostDaemon.class);
 
@@ -18,7 +20,9 @@ public final class HostDaemon {
 
     private HostDaemon() {}
 
-    /** Runs a host until it is told to leave; the exit code. */
+    /**
+ * Runs a host until it is signalled to stop; returns the exit code.
+ */
     public static int run(
             NodeConfig config, HostConfig host, String version, List<String> warnings) {
         warnings.forEach(LOG::warn);
@@ -37,7 +41,7 @@ public final class HostDaemon {
             var supervisor = Supervisor.in(System.getenv());
             Departure.onSignals(running, supervisor);
             running.run(() -> supervisor.ready("a host of an automatic cluster"));
-            LOG.info("left in {}", running.isHurried() ? "a hurry" : "good order");
+            LOG.info("stopped {}", running.isHurried() ? "without member removal" : "gracefully");
             return 0;
         } catch (Exception e) {
             LOG.error("{}", DiskTrouble.in(e, host.directory()).orElse(e.getMessage()));

@@ -18,7 +18,9 @@ import turtlelab.node.discovery.BootstrapFlags;
 import turtlelab.node.discovery.BootstrapFlags.InitialList;
 import turtlelab.node.discovery.DataDir;
 
-/** Nodes in this JVM, one after the other, as the servers of a host. */
+/**
+ * A launcher that runs a host's servers as nodes in this JVM, one at a time.
+ */
 public final class NodeServers implements Servers {
     private static final String ASIDE = "removed-";
 
@@ -50,7 +52,9 @@ public final class NodeServers implements Servers {
         return new Running(node);
     }
 
-    /** A token of its own: two clusters founded at one address are not to be mistaken. */
+    /**
+ * Uses a random token, so that two clusters bootstrapped at one address get different IDs.
+ */
     private NodeConfig founding() {
         var urls = config.bootstrap().advertisedPeerUrls().texts();
         var list =
@@ -87,7 +91,9 @@ public final class NodeServers implements Servers {
         }
     }
 
-    /** One removed member's data is kept, for people; the one before it goes. */
+    /**
+ * Keeps only the most recently removed member's data, for inspection.
+ */
     @Override
     public Optional<String> setAside() throws IOException {
         var directory = config.directories().data();

@@ -1,4 +1,6 @@
-/** Nodes as the servers of a host of an automatic cluster, and the process around it. */
+/**
+ * The process of an auto-cluster host, and the embedded nodes that it runs.
+ */
 @NullMarked
 package turtlelab.node.app.host;
 

@@ -4,7 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** elastic-etcd's variables, as other names of ours; who sets both means ours. */
+/**
+ * The mapping of elastic-etcd's variables to ours; if both are set, ours wins.
+ */
 public final class ElasticEnvironment {
     private static final String PREFIX = "ELASTIC_ETCD_";
     private static final List<String> NAMES =

@@ -16,7 +16,9 @@ import turtlelab.node.app.flags.GoDuration;
 import turtlelab.node.app.flags.Settings;
 import turtlelab.node.discovery.Finding;
 
-/** Reads where a node shall look for the first members; at most one place was given. */
+/**
+ * A parser for the flags that select how a node discovers the initial members; at most one is set.
+ */
 public final class FindingFlags {
     private static final int MOST_MEMBERS = 99;
     private static final int LAST_PORT = 65_535;
@@ -25,10 +27,9 @@ public final class FindingFlags {
     private FindingFlags() {}
 
     /**
-     * What the flags say.
-     *
-     * @throws ConfigFailure when they do not go together
-     */
+ * Parses the discovery method.
+ * @throws ConfigFailure when the flags conflict
+ */
     public static Finding read(Settings settings) throws ConfigFailure {
         checkNameServer(settings);
         var meeting = meeting(settings);
@@ -38,8 +39,7 @@ public final class FindingFlags {
                     meeting.orElseThrow(
                             () ->
                                     ConfigFailure.refused(
-                                            "--join-strategy needs --discovery, --discovery-srv or"
-                                                    + " --seeds: where to ask for the members")));
+                                            "--join-strategy needs --discovery, --discovery-srv or --seeds to find the members")));
         }
         if (meeting.isPresent()) {
             return meeting.get();
@@ -83,8 +83,7 @@ public final class FindingFlags {
         var token = settings.text("discovery-token");
         if (endpoints.isEmpty() || !token.matches("[^/\\s]+")) {
             throw ConfigFailure.refused(
-                    "--discovery-endpoints and --discovery-token go together: client URLs of a"
-                            + " running cluster, and a word without a slash");
+                    "--discovery-endpoints and --discovery-token go together: client URLs of a running cluster, and a token without a slash");
         }
         return new Finding.AtKeys(endpoints, token);
     }

@@ -13,9 +13,7 @@ import turtlelab.node.member.Members;
 import turtlelab.node.replica.Replica;
 
 /**
- * Asks for this node's vote while it is a learner: the second half of joining in one go. The leader
- * says no until the learner has caught up, so asking often harms nobody. Ends after a while, and
- * then a person has to promote it.
+ * A task that requests this learner's promotion, the second half of a one-step join. The leader refuses until the learner has caught up, so frequent retries are harmless. After a timeout it gives up, and an operator must promote the member.
  */
 public final class Promoter implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Promoter.class);
@@ -32,7 +30,9 @@ public final class Promoter implements AutoCloseable {
         this.self = self;
     }
 
-    /** Asks from now on, on a thread of its own, until there is a vote. */
+    /**
+ * Starts requesting promotion on its own thread, until this member is a voter.
+ */
     public static Promoter start(Replica replica, Members members) {
         var promoter = new Promoter(members, replica.self());
         Thread.ofVirtual().name("promoter").start(promoter::run);
@@ -44,7 +44,7 @@ public final class Promoter implements AutoCloseable {
         try {
             while (!isVoter()) {
                 if (Clock.SYSTEM.since(begin).compareTo(LIMIT) >= 0) {
-                    LOG.warn("still a learner after {}: promote {} by hand", LIMIT, self);
+                    LOG.warn("still a learner after {}: promote {} manually", LIMIT, self);
                     return;
                 }
                 ask();
@@ -52,13 +52,15 @@ public final class Promoter implements AutoCloseable {
                     return;
                 }
             }
-            LOG.info("{} has its vote", self);
+            LOG.info("{} is a voting member", self);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    /** An empty list means that nothing has been replicated yet, not that it has a vote. */
+    /**
+ * An empty member list means that nothing has been replicated yet, not that it is a voter.
+ */
     private boolean isVoter() {
         return members.list().find(self).filter(member -> !member.learner()).isPresent();
     }

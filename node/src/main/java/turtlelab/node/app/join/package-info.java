@@ -1,4 +1,6 @@
-/** How a node is told to find its cluster, and the vote that it asks for when it has joined. */
+/**
+ * The discovery flags, and the promotion of a node that has joined as a learner.
+ */
 @NullMarked
 package turtlelab.node.app.join;
 

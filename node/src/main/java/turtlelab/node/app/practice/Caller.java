@@ -11,8 +11,7 @@ import java.util.concurrent.TimeUnit;
 import turtlelab.node.grpc.practice.Practice;
 
 /**
- * Who asks the nodes of a rehearsal, in a process of its own: a node that only serves needs none of
- * a client's classes, and every class in the cache is paid for at every start.
+ * The client of the AOT training run. It has its own process, because a node needs no client classes, and every class in the cache costs time at every start.
  */
 public final class Caller {
     private static final Duration GRPC = Duration.ofSeconds(30);
@@ -21,15 +20,21 @@ public final class Caller {
 
     private Caller() {}
 
-    /** How much is asked. */
+    /**
+ * Which requests to send.
+ */
     public enum Part {
         /** Until the first node is healthy. */
         HEALTH,
-        /** Everything, once. */
+        /**
+ * Every kind of request, once.
+ */
         EACH
     }
 
-    /** Asks the nodes at these URLs; fails when an answer is bad. */
+    /**
+ * Sends requests to the nodes at these URLs; fails on an error response.
+ */
     public static void call(Part part, List<String> urls) throws IOException, InterruptedException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var words =
@@ -48,17 +53,19 @@ public final class Caller {
         var caller = new ProcessBuilder(words).inheritIO().start();
         try {
             if (!caller.waitFor(LONGEST.toSeconds(), TimeUnit.SECONDS)) {
-                throw new IOException("no end of the calls within " + LONGEST);
+                throw new IOException("the training client did not finish within " + LONGEST);
             }
             if (caller.exitValue() != 0) {
-                throw new IOException("the calls ended with " + caller.exitValue());
+                throw new IOException("the training client exited with status " + caller.exitValue());
             }
         } finally {
             caller.destroyForcibly();
         }
     }
 
-    /** The part, then URLs of client ports. Ends the JVM with 0 when all was answered well. */
+    /**
+ * The arguments are the scope, then client URLs. Exits with 0 if all requests succeeded.
+ */
     public static void main(String[] args) throws Exception {
         var words = List.of(args);
         var urls = words.subList(1, words.size());

@@ -14,8 +14,7 @@ import java.util.concurrent.TimeUnit;
 import turtlelab.node.base.Time;
 
 /**
- * Asks nodes over HTTP/1.1, once for everything. A bad answer is a failure: what is answered badly
- * was not practised.
+ * A client that sends each kind of HTTP/1.1 request once. An error response is a failure, since the intended code path was then not trained.
  */
 final class HttpPractice implements AutoCloseable {
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -90,7 +89,7 @@ final class HttpPractice implements AutoCloseable {
     private void expect(HttpRequest.Builder request) throws IOException, InterruptedException {
         int status = send(request);
         if (status >= FIRST_REFUSAL) {
-            throw new IOException("%s answered %d".formatted(request.build().uri(), status));
+            throw new IOException("%s returned %d".formatted(request.build().uri(), status));
         }
     }
 

@@ -11,9 +11,13 @@ import turtlelab.join.tls.Mint;
 import turtlelab.join.tls.Pem;
 import turtlelab.join.tls.TlsFiles;
 
-/** Certificates for a rehearsed node, and a handshake with it: both ends, as between peers. */
+/**
+ * The TLS part of the training run: certificates, and both sides of a handshake, as between peers.
+ */
 public record TlsPractice(Path folder, String url) {
-    /** Makes the files; returns the flags that name them. */
+    /**
+ * Writes the files; returns the flags that name them.
+ */
     public List<String> flags() {
         var end = Instant.now().plus(Duration.ofDays(1));
         var authority = Mint.authority(new Mint.Order("rehearsal", "ca", List.of(), end));

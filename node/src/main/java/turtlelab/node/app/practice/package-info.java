@@ -1,4 +1,6 @@
-/** Who asks the nodes of a rehearsal: a process of its own, with a client's classes. */
+/**
+ * The client side of the AOT training run, in its own process to keep its classes out of the cache.
+ */
 @NullMarked
 package turtlelab.node.app.practice;
 

@@ -17,16 +17,17 @@ import turtlelab.node.tls.PortTls;
 import turtlelab.node.tls.TlsRules;
 
 /**
- * All that a node is told about TLS and logins; no file has been read.
- *
- * @param warnings for the log of its start
+ * A node's TLS and authentication settings, before any file is read.
+ * @param warnings to log at startup
  */
 public record SecurityConfig(
         TlsRules client, TlsRules peer, TokenFlags tokens, int bcryptCost, List<String> warnings) {
     private static final int LEAST_COST = 4;
     private static final int MOST_COST = 31;
 
-    /** What is made of it. */
+    /**
+ * The loaded TLS contexts and authenticator.
+ */
     public record Opened(PortTls client, PortTls peer, Logins logins) {}
 
     /** Reads the flags of a node with this data dir. */
@@ -40,13 +41,13 @@ public record SecurityConfig(
         if (Stream.of(client, peer)
                 .flatMap(it -> it.listening().stream())
                 .anyMatch(it -> !it.secure() && !it.isSocketFile())) {
-            warnings.add("insecure lab: no TLS on http:// URLs; keep these ports to yourself");
+            warnings.add("insecure lab: no TLS on http:// URLs; do not expose these ports");
         }
         long cost = settings.number("bcrypt-cost");
         if (cost < LEAST_COST || cost > MOST_COST) {
             cost = Passwords.USUAL_COST;
             warnings.add(
-                    "--bcrypt-cost is from %d to %d: taking %d"
+                    "--bcrypt-cost must be from %d to %d: using %d"
                             .formatted(LEAST_COST, MOST_COST, cost));
         }
         var clientRules = client.rules(data);
@@ -58,10 +59,9 @@ public record SecurityConfig(
     }
 
     /**
-     * Reads all files, for a node that listens on these URLs.
-     *
-     * @throws IOException whose message names the file and the cure
-     */
+ * Reads all files, for a node that listens on these URLs.
+ * @throws IOException whose message names the file and the fix
+ */
     public Opened open(UrlSet clients, UrlSet peers, Time time) throws IOException {
         try {
             var logins =

@@ -15,7 +15,9 @@ import turtlelab.node.tls.CipherSuites;
 import turtlelab.node.tls.TlsRules;
 import turtlelab.node.tls.TlsVersions;
 
-/** The flags of one port's TLS: those of peers begin with {@code peer-}. */
+/**
+ * The TLS flags of one port; those of the peer port begin with {@code peer-}.
+ */
 record TlsFlags(Settings settings, boolean ofPeers) {
     TlsRules rules(Path data) throws ConfigFailure {
         boolean selfMade = generatesCertificate();
@@ -83,7 +85,9 @@ record TlsFlags(Settings settings, boolean ofPeers) {
                                 + " with HTTPS scheme");
     }
 
-    /** What is likely not as it was meant. */
+    /**
+ * Warnings about likely misconfigurations.
+ */
     List<String> warnings() {
         var all = new ArrayList<String>();
         if (given().hasPapers() && truth("auto-tls")) {
@@ -95,7 +99,7 @@ record TlsFlags(Settings settings, boolean ofPeers) {
         for (var url : listening()) {
             if (wantsTls && !url.secure() && !url.isSocketFile()) {
                 all.add(
-                        "The scheme of %s url %s is HTTP: no certificate counts there; use https://"
+                        "The scheme of %s url %s is HTTP: certificates are ignored there; use https://"
                                 .formatted(side(), url));
             }
         }

@@ -17,8 +17,7 @@ import turtlelab.node.auth.Tokens;
 import turtlelab.node.base.Time;
 
 /**
- * {@code --auth-token}: a kind, and options behind commas.
- *
+ * The parsed {@code --auth-token}: a token type and comma-separated options.
  * @param kind {@code simple}, {@code jwt}, or empty for no tokens
  */
 public record TokenFlags(String kind, Map<String, String> options, Duration life) {

@@ -1,4 +1,6 @@
-/** The flags of TLS and tokens, and what is made of them at the start. */
+/**
+ * The TLS and token flags, and the loading of their files at startup.
+ */
 @NullMarked
 package turtlelab.node.app.security;
 

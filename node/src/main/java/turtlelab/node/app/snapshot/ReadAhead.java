@@ -12,8 +12,7 @@ import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Mark;
 
 /**
- * Reads a file on a thread of its own while the caller's thread stores what was read. A few batches
- * stand between the two, so memory stays bounded.
+ * A pipeline that reads a file on its own thread while the caller's thread stores the data. Only a few batches are queued between them, so memory stays bounded.
  */
 final class ReadAhead implements ImageSink {
     private static final int BATCH_BYTES = 512 << 10;
@@ -25,7 +24,9 @@ final class ReadAhead implements ImageSink {
     private long bytes;
     private volatile boolean unwanted;
 
-    /** Tells a sink all that a file holds. */
+    /**
+ * A source that writes a file's whole content to a sink.
+ */
     interface Reading {
         void tell(ImageSink sink) throws IOException;
     }
@@ -39,10 +40,9 @@ final class ReadAhead implements ImageSink {
     private ReadAhead() {}
 
     /**
-     * As {@code reading.tell(sink)}, with the same failures. The reading has ended on return.
-     *
-     * @param between runs after each batch
-     */
+ * Like {@code source.writeTo(sink)}, with the same failures. The reader has finished on return.
+ * @param between runs after each batch
+ */
     static void run(Reading reading, ImageSink sink, Runnable between) throws IOException {
         var ahead = new ReadAhead();
         var _ = Thread.ofPlatform().daemon().name("read-ahead").start(() -> ahead.read(reading));
@@ -63,7 +63,9 @@ final class ReadAhead implements ImageSink {
         }
     }
 
-    /** However it ends, a last batch follows: so no wait on the other side is for ever. */
+    /**
+ * Always queues a final batch, even on failure, so the consumer never waits forever.
+ */
     private void read(Reading reading) {
         try {
             reading.tell(this);

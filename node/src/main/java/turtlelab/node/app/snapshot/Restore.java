@@ -32,9 +32,7 @@ import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
 /**
- * Makes the data dir of a new cluster's member out of a snapshot. The member and the cluster get
- * new identities, so that nobody takes them for the old ones. The directory appears whole or not at
- * all.
+ * A builder of a new cluster member's data dir from a snapshot. The member and the cluster get new IDs, so that they cannot be confused with the old ones. The directory is created atomically.
  */
 final class Restore {
     private static final long FIRST_TERM = 1;
@@ -45,14 +43,15 @@ final class Restore {
         this.flags = flags;
     }
 
-    /** Who the member is, the revision it begins with, and what the user should know. */
+    /**
+ * The member's identity, its initial revision, and warnings for the user.
+ */
     record Restored(Identity identity, long revision, List<String> warnings) {}
 
     /**
-     * Does it.
-     *
-     * @throws IOException with what to tell the user
-     */
+ * Restores this snapshot.
+ * @throws IOException with a user-facing message
+ */
     Restored from(Path snapshot) throws IOException {
         var target = flags.dataDir();
         if (Files.exists(target)) {
@@ -68,7 +67,9 @@ final class Restore {
         }
     }
 
-    /** It grows under a name that nobody else has, so nobody's folder is removed for it. */
+    /**
+ * Builds it under a unique temporary name, so that no existing folder has to be removed.
+ */
     private long make(Path target, SnapshotFile file, Identity identity) throws IOException {
         var parent = Objects.requireNonNull(target.toAbsolutePath().getParent());
         Files.createDirectories(parent);
@@ -90,14 +91,13 @@ final class Restore {
             case BootstrapDecision.Found(var identity) -> identity;
             case BootstrapDecision.Refused(var reason) -> throw new IOException(reason);
             case BootstrapDecision.Restart _, BootstrapDecision.Join _ ->
-                    throw new IllegalStateException("a restored member founds a cluster");
+                    throw new IllegalStateException("a restored member must bootstrap a cluster");
         };
     }
 
     /**
-     * The log begins behind the state, as if it had been cut there: what the snapshot brings is in
-     * no entry, so whoever comes later needs an image.
-     */
+ * The log starts after the state, as if truncated there: the snapshot's data is in no entry, so a member that joins later must get a snapshot.
+ */
     private long fill(Path part, SnapshotFile file, Identity identity) throws IOException {
         try (var data = DataDir.open(part)) {
             var members = members(identity.founders());
@@ -120,7 +120,9 @@ final class Restore {
         }
     }
 
-    /** Inside the data dir for as long as that has its temporary name. */
+    /**
+ * The WAL path, adjusted while the data dir still has its temporary name.
+ */
     private Path walIn(Path part) {
         return flags.walDir().startsWith(flags.dataDir())
                 ? part.resolve(flags.dataDir().relativize(flags.walDir()))

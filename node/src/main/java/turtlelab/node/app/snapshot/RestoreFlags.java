@@ -10,11 +10,9 @@ import turtlelab.node.base.UrlSet;
 import turtlelab.node.discovery.BootstrapFlags;
 
 /**
- * What {@code snapshot restore} is told: etcdctl's flags with its defaults, and the two that
- * etcdutl 3.5 has besides.
- *
- * @param skippedRevisions behind the newest one of the snapshot
- * @param markCompacted whether everything up to there counts as compacted
+ * The flags of {@code snapshot restore}: etcdctl's with its defaults, and two more from etcdutl 3.5.
+ * @param skippedRevisions added to the snapshot's latest revision
+ * @param markCompacted whether all revisions up to there are marked as compacted
  */
 record RestoreFlags(
         BootstrapFlags bootstrap,
@@ -38,10 +36,9 @@ record RestoreFlags(
     private static final Set<String> TRUTHS = Set.of("skip-hash-check", "mark-compacted");
 
     /**
-     * Reads what follows the file's name.
-     *
-     * @throws IllegalArgumentException with what to tell the user
-     */
+ * Parses the arguments after the file name.
+ * @throws IllegalArgumentException with a user-facing message
+ */
     static RestoreFlags parse(List<String> words) {
         var values = new HashMap<>(DEFAULTS);
         for (var rest = words.iterator(); rest.hasNext(); ) {

@@ -8,9 +8,7 @@ import turtlelab.node.snapshot.Checksum;
 import turtlelab.node.snapshot.SnapshotFile;
 
 /**
- * {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE [flags]}. They
- * stand in the node, since only the node knows how its data dir and its snapshots look; {@code
- * labctl ctl snapshot} runs them.
+ * The commands {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE [flags]}. They are in the node, since only it knows the data dir and snapshot formats; {@code labctl ctl snapshot} runs them.
  */
 public final class SnapshotCommand {
     private static final int FAILED = 1;
@@ -36,8 +34,8 @@ public final class SnapshotCommand {
               --skip-hash-check        for a file without a checksum, such as member/snap/db
               --bump-revision N        begin N revisions later, so that no revision that a client
                                        has seen comes again
-              --mark-compacted         end watches from before the restoration, so that their
-                                       clients read anew
+              --mark-compacted         cancel watches from before the restore, so that their
+                                       clients read again
 
             Example: turtled snapshot restore backup.db --name a --bump-revision 1000000000 \\
                        --mark-compacted --initial-cluster a=http://a:2380 \\

@@ -4,8 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
 /**
- * Keeps the disk at work while a storage is filled, so that the last sync has little left to do.
- * Only that last one counts: a storage whose sync has failed fails all later ones.
+ * A helper that syncs in the background while a storage is filled, so that the final sync is short. Only that one is checked: after a failed sync, a storage fails all later ones.
  */
 final class SyncAlong implements AutoCloseable {
     static final long STEP_BYTES = 32 << 20;
@@ -20,7 +19,9 @@ final class SyncAlong implements AutoCloseable {
         this.sync = sync;
     }
 
-    /** Begins a sync, if enough has been written and none is under way. */
+    /**
+ * Starts a sync if enough has been written and none is running.
+ */
     void keepUp() {
         if (underWay.isDone() && written.getAsLong() - begunAt >= STEP_BYTES) {
             begunAt = written.getAsLong();

@@ -1,4 +1,6 @@
-/** {@code turtled snapshot}: looks at a snapshot file, or makes a data dir out of it. */
+/**
+ * {@code turtled snapshot}: inspects a snapshot file, or restores a data dir from it.
+ */
 @NullMarked
 package turtlelab.node.app.snapshot;
 

@@ -6,10 +6,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Whoever has started this process and asked to be told how it fares: systemd, for units of {@code
- * Type=notify}. The protocol is that of {@code sd_notify(3)}: lines of text in one datagram to the
- * socket that {@code NOTIFY_SOCKET} names. Without that variable nobody has asked, and nothing is
- * told. Any thread.
+ * A notifier for the service manager that started this process: systemd, for units of {@code Type=notify}. The protocol is {@code sd_notify(3)}: lines of text in one datagram to the socket that {@code NOTIFY_SOCKET} names. Without that variable nothing is sent. Thread-safe.
  */
 public final class Supervisor {
     private static final Logger LOG = LoggerFactory.getLogger(Supervisor.class);
@@ -21,27 +18,31 @@ public final class Supervisor {
         this.socket = socket;
     }
 
-    /** The one that these variables of the environment name, if any. */
+    /**
+ * Creates a notifier for the socket that this environment names, if any.
+ */
     public static Supervisor in(Map<String, String> environment) {
         return new Supervisor(environment.getOrDefault(SOCKET, ""));
     }
 
     /**
-     * It listens. A quorum may still be missing: a unit that waited for one would keep the next
-     * machine from being started.
-     *
-     * @param status one line for {@code systemctl status}
-     */
+ * Reports that the node listens. There may be no quorum yet: a unit that waited for one would keep the next machine from being started.
+ * @param status one line for {@code systemctl status}
+ */
     public void ready(String status) {
         tell("READY=1\nSTATUS=" + status);
     }
 
-    /** It was told to leave, and does. */
+    /**
+ * Reports that shutdown has begun.
+ */
     public void stopping() {
         tell("STOPPING=1");
     }
 
-    /** A node serves its clients all the same when nobody could be told so. */
+    /**
+ * A failure is only logged: the node serves its clients regardless.
+ */
     private void tell(String lines) {
         if (socket.isEmpty()) {
             return;
@@ -49,7 +50,7 @@ public final class Supervisor {
         try {
             UnixDatagram.send(socket, lines);
         } catch (IOException e) {
-            LOG.warn("could not tell {} to the service manager: {}", first(lines), e.getMessage());
+            LOG.warn("could not send {} to the service manager: {}", first(lines), e.getMessage());
         }
     }
 

@@ -17,8 +17,7 @@ import java.lang.invoke.MethodHandle;
 import java.util.Arrays;
 
 /**
- * One datagram to a Unix socket: Java has Unix sockets, but for streams only. Speaks to the C
- * library in the words of Linux ({@code unix(7)}).
+ * A sender of datagrams to Unix sockets, which Java supports only for streams. It calls the C library with Linux's constants ({@code unix(7)}).
  */
 final class UnixDatagram {
     private static final int AF_UNIX = 1;
@@ -26,7 +25,9 @@ final class UnixDatagram {
     /** {@code SOCK_DGRAM | SOCK_CLOEXEC}. */
     private static final int DATAGRAM = 2 | 0x80000;
 
-    /** Nobody at the other end is a failed call, and no SIGPIPE. */
+    /**
+ * A missing receiver fails the call instead of raising SIGPIPE.
+ */
     private static final int MSG_NOSIGNAL = 0x4000;
 
     private static final int SOL_SOCKET = 1;
@@ -51,14 +52,16 @@ final class UnixDatagram {
      */
     static void send(String path, String text) throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw new IOException("%s: datagrams to Unix sockets are Linux's".formatted(path));
+            throw new IOException("%s: Unix datagram sockets are supported only on Linux".formatted(path));
         }
         try (var arena = Arena.ofConfined()) {
             new Call(arena, path).send(text.getBytes(UTF_8));
         }
     }
 
-    /** The calls, and where the C library says what failed. */
+    /**
+ * The native calls of one send, and the segment that captures errno.
+ */
     private record Call(Arena arena, MemorySegment state, String path) {
         Call(Arena arena, String path) {
             this(arena, arena.allocate(CALL_STATE), path);
@@ -87,7 +90,7 @@ final class UnixDatagram {
         private MemorySegment address() throws IOException {
             var name = path.getBytes(UTF_8);
             if (!path.matches("[/@].+") || name.length >= LONGEST) {
-                throw new IOException("%s is no address of a Unix socket".formatted(path));
+                throw new IOException("%s is not a Unix socket address".formatted(path));
             }
             if (name[0] == '@') {
                 name[0] = 0;
@@ -120,10 +123,8 @@ final class UnixDatagram {
     }
 
     /**
-     * Any function of up to six words: they are passed in registers, and whoever takes fewer looks
-     * at no more; so on x86-64 and on AArch64. A shape for each function would cost a start a tenth
-     * of its work.
-     */
+ * One handle for any function of up to six machine words: on x86-64 and AArch64 they are passed in registers, and extra ones are ignored. A handle per function would cost a tenth of the startup work.
+ */
     @SuppressWarnings("restricted") // the launchers allow native access
     private static MethodHandle sixWords() {
         var words = new MemoryLayout[6];

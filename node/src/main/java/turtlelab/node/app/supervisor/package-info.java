@@ -1,4 +1,6 @@
-/** The service manager that started this process, told when it serves and when it leaves. */
+/**
+ * Readiness and shutdown notifications to the service manager that started this process.
+ */
 @NullMarked
 package turtlelab.node.app.supervisor;
 

@@ -10,12 +10,11 @@ import turtlelab.node.maintenance.PeriodicPlan;
 import turtlelab.node.maintenance.RevisionPlan;
 
 /**
- * How the node looks after its data.
- *
- * @param quotaBytes most live data; negative for any amount
- * @param compaction what to keep by itself; empty for everything
+ * The node's quota, compaction and corruption check settings.
+ * @param quotaBytes the maximum of live data; negative for no limit
+ * @param compaction the auto-compaction retention; empty to keep everything
  * @param checkAtStart whether to compare data with the others before serving clients
- * @param checkPause between comparisons of the members' data; zero for none
+ * @param checkPause the interval between corruption checks; zero disables them
  */
 public record UpkeepConfig(
         long quotaBytes, Optional<Kept> compaction, boolean checkAtStart, Duration checkPause) {
@@ -43,10 +42,9 @@ public record UpkeepConfig(
     }
 
     /**
-     * Reads it out of the settings.
-     *
-     * @throws ConfigFailure when the retention is none
-     */
+ * Reads it from the settings.
+ * @throws ConfigFailure when the retention is invalid
+ */
     public static UpkeepConfig of(Settings settings) throws ConfigFailure {
         var quota = settings.number("quota-backend-bytes");
         return new UpkeepConfig(

@@ -11,7 +11,9 @@ import turtlelab.node.maintenance.compare.DataWatch;
 import turtlelab.node.maintenance.compare.PeerSums;
 import turtlelab.node.replica.Replica;
 
-/** Starts the duties of upkeep that the configuration asks for. */
+/**
+ * The starter of the configured background maintenance tasks.
+ */
 public final class UpkeepDuties {
     private UpkeepDuties() {}
 
@@ -28,9 +30,8 @@ public final class UpkeepDuties {
     }
 
     /**
-     * Lets clients of a member that was here before wait until its data has been compared; {@link
-     * #start} ends that.
-     */
+ * Makes clients of a restarted member wait until its data has been verified; {@link #start} begins that check.
+ */
     private static void doubt(UpkeepConfig config, Replica replica) {
         var status = replica.status();
         var hasOthers = status.membership().peers().size() > 1;
@@ -40,10 +41,8 @@ public final class UpkeepDuties {
     }
 
     /**
-     * Why this member must not start, where it was told to look before: its data differs from that
-     * of the others. In any case it is compared once more before it serves anybody, when it has
-     * caught up. To be asked before clients can reach it.
-     */
+ * Runs the initial corruption check, if enabled; returns an error if this member's data differs from the others'. In any case it is checked again once it has caught up, before it serves clients. Call this before clients can connect.
+ */
     public static Optional<String> refusal(UpkeepConfig config, Replica replica, PeerHashes peers) {
         doubt(config, replica);
         var differing =
@@ -51,10 +50,7 @@ public final class UpkeepDuties {
         return differing.isEmpty()
                 ? Optional.empty()
                 : Optional.of(
-                        ("%s found data inconsistency with peers %s: the data of one of them is"
-                                        + " damaged. Compare them with 'etcdctl endpoint hashkv"
-                                        + " --cluster', and replace the one that stands alone:"
-                                        + " remove it, wipe its data dir, add it again")
+                        ("%s found data inconsistency with peers %s: the data of one of them is damaged. Compare them with 'etcdctl endpoint hashkv --cluster', and replace the one that differs: remove it, wipe its data dir, add it again")
                                 .formatted(replica.self(), differing));
     }
 }

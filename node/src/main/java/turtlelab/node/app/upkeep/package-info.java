@@ -1,4 +1,6 @@
-/** What a node is told about looking after its data, and the duties that follow. */
+/**
+ * A node's maintenance settings, and the background tasks that they enable.
+ */
 @NullMarked
 package turtlelab.node.app.upkeep;
 

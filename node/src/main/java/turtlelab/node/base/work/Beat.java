@@ -1,8 +1,12 @@
 package turtlelab.node.base.work;
 
-/** Something that is done again and again until it is closed. */
+/**
+ * A task that runs periodically until it is closed.
+ */
 public interface Beat extends AutoCloseable {
-    /** Has it done now instead of later. */
+    /**
+ * Runs it now instead of at the next interval.
+ */
     void wake();
 
     @Override

@@ -3,17 +3,17 @@ package turtlelab.node.base.work;
 import java.time.Duration;
 
 /**
- * Gives work to others. Handed in as time and chance are, so that a simulation does everything on
- * one thread, in an order that it draws.
+ * A factory for workers and periodic tasks. It is injected like time and randomness, so that a simulation can run everything on one thread, in a random order of its choice.
  */
 public interface Crew {
     /**
-     * Hires somebody for one kind of work.
-     *
-     * @param mostWaiting tasks that may wait; more are refused
-     */
+ * Creates a worker for one kind of task.
+ * @param mostWaiting the queue capacity; further tasks are rejected
+ */
     Worker worker(String name, int mostWaiting);
 
-    /** Has one thing done again and again, with so much time in between. */
+    /**
+ * Runs an action repeatedly, with this delay between runs.
+ */
     Beat beat(String name, Duration pause, Runnable action);
 }

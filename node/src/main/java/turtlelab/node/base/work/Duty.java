@@ -5,8 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Something that a node looks after beside its requests, until it is closed or has nothing left to
- * do. Has a virtual thread of its own.
+ * A node's background task, which runs on its own virtual thread until it is closed or finished.
  */
 public final class Duty implements AutoCloseable {
     private static final Duration STOPPING = Duration.ofSeconds(1);
@@ -18,12 +17,16 @@ public final class Duty implements AutoCloseable {
         this.thread = Thread.ofVirtual().name(name).unstarted(() -> run(course));
     }
 
-    /** What is done, from beginning to end: a loop, most of the time, that rests between turns. */
+    /**
+ * The task's body: usually a loop that sleeps between iterations.
+ */
     public interface Course {
         void run(Duty duty) throws InterruptedException;
     }
 
-    /** Begins it on a thread of this name. */
+    /**
+ * Starts the task on a thread of this name.
+ */
     public static Duty start(String name, Course course) {
         var duty = new Duty(name, course);
         duty.thread.start();
@@ -38,12 +41,16 @@ public final class Duty implements AutoCloseable {
         }
     }
 
-    /** Waits for so long, and returns false as soon as the duty is to end. */
+    /**
+ * Sleeps for this duration; returns false as soon as the task is closed.
+ */
     public boolean rest(Duration length) throws InterruptedException {
         return !closed.await(length.toNanos(), TimeUnit.NANOSECONDS);
     }
 
-    /** Ends it; waits for a turn that is under way, but not for long. */
+    /**
+ * Stops the task, and waits briefly for a running iteration.
+ */
     @Override
     public void close() throws InterruptedException {
         closed.countDown();

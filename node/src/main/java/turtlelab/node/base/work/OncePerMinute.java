@@ -8,7 +8,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.base.Time;
 
 /**
- * Says the same thing at most once a minute; what cannot be cured by saying it often. Any thread.
+ * A throttle that logs each distinct message at most once a minute. Thread-safe.
  */
 public final class OncePerMinute {
     private static final Logger LOG = LoggerFactory.getLogger(OncePerMinute.class);
@@ -36,7 +36,9 @@ public final class OncePerMinute {
         }
     }
 
-    /** Whether the text may be said now; then not again for a minute. */
+    /**
+ * Whether the message may be logged now; if so, it is suppressed for the next minute.
+ */
     public synchronized boolean isDue(String text) {
         var until = quietUntil.get(text);
         if (until != null && !time.isPast(until)) {

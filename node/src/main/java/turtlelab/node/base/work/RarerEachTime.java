@@ -3,8 +3,7 @@ package turtlelab.node.base.work;
 import java.util.List;
 
 /**
- * When to repeat a complaint, for a caller who asks at even intervals: at once when its matter has
- * changed, else after twice as long as before, up to a hundred intervals.
+ * An exponential backoff for a repeated warning, polled at a fixed interval: due at once when its subject changes, else after twice as long as before, up to a hundred intervals.
  */
 public final class RarerEachTime {
     private static final int LONGEST_PAUSE = 100;
@@ -13,7 +12,9 @@ public final class RarerEachTime {
     private int pause = 1;
     private int left = 1;
 
-    /** Whether to say it now. */
+    /**
+ * Whether to log it now.
+ */
     public boolean isDue(List<?> matter) {
         if (!matter.equals(last)) {
             last = List.copyOf(matter);

@@ -6,7 +6,9 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
-/** A crew of real threads, each named after its work. */
+/**
+ * A worker factory that uses real threads, each named after its work.
+ */
 public final class Threads implements Crew {
     public static final Threads REAL = new Threads();
 

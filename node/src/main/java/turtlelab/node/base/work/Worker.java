@@ -4,26 +4,30 @@ import java.time.Duration;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
-/** Does what it is given, one thing after the other; never interrupted in the middle. */
+/**
+ * An executor that runs tasks one at a time and never interrupts them.
+ */
 public interface Worker extends Executor {
     /**
-     * Takes a task in.
-     *
-     * @throws RejectedExecutionException when too many wait, or it has been dismissed
-     */
+ * Queues a task.
+ * @throws RejectedExecutionException when the queue is full, or after shutdown
+ */
     @Override
     void execute(Runnable task);
 
-    /** Whether nothing waits to be begun. */
+    /**
+ * Whether the queue is empty.
+ */
     boolean isIdle();
 
-    /** Takes nothing more. What it has it still does, with nobody waiting for it. */
+    /**
+ * Rejects new tasks. Queued tasks still run, but the caller does not wait for them.
+ */
     void dismiss();
 
     /**
-     * Takes nothing more, and waits until everything is done.
-     *
-     * @return false when that took longer
-     */
+ * Rejects new tasks, and waits until all queued ones are done.
+ * @return false on timeout
+ */
     boolean finish(Duration atMost);
 }

@@ -1,4 +1,6 @@
-/** Who does work beside the threads that drive a node: real threads, or a simulation's one. */
+/**
+ * Background workers and tasks, on real threads or on a simulation's single thread.
+ */
 @NullMarked
 package turtlelab.node.base.work;
 

@@ -17,8 +17,7 @@ import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.consensus.wire.MalformedMessage;
 
 /**
- * What the apply thread does: entries in order and once, captures, installations and errands
- * between them.
+ * The apply thread's logic: applies each entry once and in order, with snapshot captures, installs and other tasks in between.
  */
 public final class ApplyWork {
     private final StateMachine machine;
@@ -32,25 +31,28 @@ public final class ApplyWork {
         this.membership = start.membership();
     }
 
-    /** A piece of work for the apply thread. */
+    /**
+ * A task for the apply thread.
+ */
     public sealed interface Task {
         record Apply(List<Entry> entries) implements Task {}
 
         record Capture(long transfer) implements Task {}
 
-        /** Something of the owner's of the state machine. */
+        /**
+ * An action submitted by the state machine's owner.
+ */
         record Errand(Runnable action) implements Task {}
 
         record Install(long transfer, SnapshotMark mark, SnapshotWriter writer) implements Task {}
     }
 
     /**
-     * Does the tasks in order; what was applied in a row is one batch. One thread at a time: a
-     * second one would leave data that no entry explains, and so would anybody after a failure.
-     */
+ * Runs the tasks in order; consecutive entries form one batch. One thread at a time, and never after a failure: either would produce state that the log does not explain.
+ */
     public void run(List<Task> tasks, Consumer<Event> done) {
         if (!busy.compareAndSet(false, true)) {
-            throw new IllegalStateException("the state is changed elsewhere, or was left half way");
+            throw new IllegalStateException("the state is being changed concurrently, or an earlier apply failed");
         }
         runAlone(tasks, done);
         busy.set(false);
@@ -83,14 +85,16 @@ public final class ApplyWork {
         done.accept(new Event.Applied(applied, membership, machine.durableIndex()));
     }
 
-    /** Entries that a snapshot has overtaken are skipped. */
+    /**
+ * Skips entries that a snapshot already includes.
+ */
     private void apply(Entry entry) {
         if (entry.index() <= applied) {
             return;
         }
         if (entry.index() != applied + 1) {
             throw new IllegalStateException(
-                    "entry " + entry.index() + " has its turn, but state is at " + applied);
+                    "entry " + entry.index() + " is next to apply, but state is at " + applied);
         }
         if (entry.kind() == EntryKind.MEMBERSHIP) {
             change(entry);
@@ -110,7 +114,7 @@ public final class ApplyWork {
             var applied = new AppliedChange(proposal.change(), proposal.context(), refusal);
             machine.changeMembership(entry, applied, membership);
         } catch (MalformedMessage e) {
-            throw new IllegalStateException("entry " + entry.index() + " is no change", e);
+            throw new IllegalStateException("entry " + entry.index() + " is not a valid membership change", e);
         }
     }
 
@@ -132,7 +136,7 @@ public final class ApplyWork {
             }
             return new Event.Installed(install.transfer(), mark);
         } catch (IOException e) {
-            throw new UncheckedIOException("cannot put a leader's image into force", e);
+            throw new UncheckedIOException("cannot install the leader's snapshot", e);
         }
     }
 }

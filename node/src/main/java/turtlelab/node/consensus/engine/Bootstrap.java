@@ -16,17 +16,18 @@ import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.wire.ChangeCodec;
 
-/** The first entries of a cluster, the same on every first member, as etcd writes them. */
+/**
+ * The bootstrap entries of a cluster, identical on every initial member, as etcd writes them.
+ */
 public final class Bootstrap {
     private static final long FIRST_TERM = 1;
 
     private Bootstrap() {}
 
     /**
-     * One added voter per entry, ascending by identity, all in term 1.
-     *
-     * @param context what the layer above wants to find with each member
-     */
+ * One added voter per entry, by ascending ID, all in term 1.
+ * @param context the upper layer's data for each member
+ */
     public static List<Entry> entries(Collection<Peer> peers, Function<Peer, Bytes> context) {
         var entries = new ArrayList<Entry>();
         for (var peer : peers.stream().sorted(Comparator.comparing(Peer::id)).toList()) {
@@ -48,9 +49,8 @@ public final class Bootstrap {
     }
 
     /**
-     * Whether a founder's log lacks its beginning, or the end of it: the power may have gone while
-     * it was written. Nobody has voted yet in the first term, so nothing is forgotten.
-     */
+ * Whether an initial member's log lacks all or some bootstrap entries, as after a power loss during the write. No vote is cast in the first term, so rewriting them loses nothing.
+ */
     public static boolean isDue(LogStore.Recovered found) {
         return found.hardState().commit() == 0 && found.hardState().term() <= FIRST_TERM;
     }

@@ -4,11 +4,10 @@ import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.consensus.raft.RaftRules;
 
 /**
- * How an engine runs.
- *
- * @param chunkBytes size of a snapshot's pieces
- * @param chunksInFlight pieces sent and not yet answered
- * @param snapshotBytesPerTick at most so much of one snapshot is read in a tick
+ * The configuration of an engine.
+ * @param chunkBytes the size of snapshot chunks
+ * @param chunksInFlight the maximum of unacknowledged chunks
+ * @param snapshotBytesPerTick the maximum read from one snapshot per tick
  * @param keptInLog entries that stay on disk although the state has them, for slow followers
  */
 public record EngineConfig(
@@ -31,7 +30,9 @@ public record EngineConfig(
                 raft, other, chunkBytes, chunksInFlight, snapshotBytesPerTick, keptInLog);
     }
 
-    /** Other sizes, as tests of snapshots want. */
+    /**
+ * A copy with another chunk size and log retention.
+ */
     public EngineConfig withSnapshots(int chunk, int kept) {
         return new EngineConfig(raft, rules, chunk, chunksInFlight, snapshotBytesPerTick, kept);
     }

@@ -16,9 +16,7 @@ import turtlelab.node.consensus.raft.RaftStart;
 import turtlelab.node.consensus.raft.Ready;
 
 /**
- * Drives one {@link Raft}: events in, work out. Has no thread, clock or chance of its own, so the
- * simulator drives the very same class. {@link #handle} any number of events, then {@link #flush}:
- * what comes between two flushes is one batch on disk and on the wire. Used by one thread.
+ * The event loop of one {@link Raft}: events in, tasks out. It has no thread, clock or randomness of its own, so the simulator drives the very same class. {@link #handle} any number of events, then {@link #flush}: everything between two flushes is one batch on disk and on the wire. Not thread-safe.
  */
 public final class EngineLoop {
     private static final int RUN_SHIFT = 40;
@@ -38,12 +36,15 @@ public final class EngineLoop {
     private long durable;
     private Membership membership;
 
-    /** Whether the core was told of a snapshot after the last flush had taken what it had. */
+    /**
+ * Whether the core got snapshot input after the last flush had collected its output.
+ */
     private boolean toldLate;
 
     /**
-     * @param random a run never gives two requests one number: different each time the node starts
-     */
+ * 
+ * @param random seeds the request IDs, so it must differ each time the node starts
+ */
     public EngineLoop(
             EngineConfig config, EnginePorts ports, RandomGenerator random, RaftStart start) {
         this.config = config;
@@ -57,7 +58,9 @@ public final class EngineLoop {
         }
     }
 
-    /** Takes in one event. */
+    /**
+ * Handles one event.
+ */
     public void handle(Event event) {
         if (event instanceof Event.Propose propose) {
             gather(propose);
@@ -102,10 +105,9 @@ public final class EngineLoop {
     }
 
     /**
-     * Hands out everything that the events since the last flush have led to.
-     *
-     * @return whether role, term or leader changed
-     */
+ * Dispatches all output of the events since the last flush.
+ * @return whether role, term or leader changed
+ */
     public boolean flush() {
         proposeGathered();
         var ready = raft.ready();
@@ -137,9 +139,8 @@ public final class EngineLoop {
     }
 
     /**
-     * Which tick from now is the first that may do more than count; 1 is the next. Those before it
-     * may come late, as long as they come before any other event. Holds after a {@link #flush}.
-     */
+ * The number of ticks until a timer may fire; 1 is the next. Earlier ticks may be delivered late, as long as they come before any other event. Valid after a {@link #flush}.
+ */
     public int ticksToDuty() {
         return snapshots.isIdle() && !toldLate ? raft.ticksToDuty() : 1;
     }
@@ -157,14 +158,18 @@ public final class EngineLoop {
         return raft;
     }
 
-    /** The node stops: whoever waits for an answer is told. */
+    /**
+ * Fails all pending requests, at shutdown.
+ */
     public void stop() {
         proposers.forEach(proposer -> proposer.accept(Refusal.STOPPED));
         proposers.clear();
         requests.refuseAll(Refusal.STOPPED);
     }
 
-    /** The node stops before this event had its turn. */
+    /**
+ * Fails an event that was still queued at shutdown.
+ */
     public void refuse(Event event) {
         switch (event) {
             case Event.Propose(_, var refused) -> refused.accept(Refusal.STOPPED);

@@ -5,11 +5,8 @@ import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.StateMachine;
 
 /**
- * What the loop hands out. The three kinds of work are done elsewhere, each kind in order: by a
- * thread in production, by the scheduler in the simulator; {@link LogWork}, {@link ApplyWork} and
- * {@link SnapshotWork} know how, and their events come back to {@link EngineLoop#handle}.
- *
- * @param machine told about roles only
+ * The outputs of the engine loop. The three kinds of task run elsewhere, each kind in order: on a thread in production, by the scheduler in the simulator. {@link LogWork}, {@link ApplyWork} and {@link SnapshotWork} execute them, and their events return to {@link EngineLoop#handle}.
+ * @param machine notified of role changes only
  */
 public record EnginePorts(
         Transport transport,

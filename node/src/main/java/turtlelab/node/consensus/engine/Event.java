@@ -13,7 +13,9 @@ import turtlelab.node.consensus.SnapshotMark;
 import turtlelab.node.consensus.SnapshotReader;
 import turtlelab.node.consensus.SnapshotWriter;
 
-/** What reaches the {@link EngineLoop}: from outside, or from work that it gave away. */
+/**
+ * An input of the {@link EngineLoop}: from outside, or from a task that it dispatched.
+ */
 public sealed interface Event {
     Event TICK = new Tick();
 
@@ -26,8 +28,9 @@ public sealed interface Event {
     record Propose(Bytes command, Consumer<Refusal> refused) implements Event {}
 
     /**
-     * @param term 0, or the only one in which it may be taken
-     */
+ * 
+ * @param term 0, or the only term in which it may be accepted
+ */
     record ProposeChange(
             MembershipChange change, Bytes context, long term, Consumer<Refusal> refused)
             implements Event {}
@@ -36,10 +39,14 @@ public sealed interface Event {
 
     record AskTransfer(MemberId to, TransferAnswer answer) implements Event {}
 
-    /** Something of the owner's of the state machine, between two batches. */
+    /**
+ * An action of the state machine's owner, to run between two batches.
+ */
     record Errand(Runnable action) implements Event {}
 
-    /** Somebody who watches wants a word on the engine's thread; he changes nothing. */
+    /**
+ * A read-only callback to run on the engine's thread.
+ */
     record Glance(Runnable onlooker) implements Event {}
 
     /** Disk tasks up to the number are synced. */
@@ -53,13 +60,19 @@ public sealed interface Event {
     /** A snapshot to be sent was captured. */
     record Captured(long transfer, SnapshotReader reader) implements Event {}
 
-    /** The next piece of a snapshot to be sent. */
+    /**
+ * The next chunk of a snapshot to be sent.
+ */
     record ChunkRead(long transfer, Bytes data, boolean last) implements Event {}
 
-    /** A snapshot may come in. */
+    /**
+ * The writer for an incoming snapshot is open.
+ */
     record Opened(long transfer, SnapshotWriter writer) implements Event {}
 
-    /** A piece was written; the snapshot has so many bytes now. */
+    /**
+ * A chunk was written; the size is the snapshot's total so far.
+ */
     record ChunkWritten(long transfer, long size, boolean last) implements Event {}
 
     /** The state equals the snapshot, or had already passed it. */

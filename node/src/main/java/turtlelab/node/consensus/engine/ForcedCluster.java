@@ -19,12 +19,7 @@ import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.consensus.wire.MalformedMessage;
 
 /**
- * {@code --force-new-cluster}: makes this member the only one, with the data it has, when the
- * majority of its cluster is lost for ever. Appends the removal of everybody else to the log, in a
- * term of its own and declared committed, as if this member had been elected by all.
- *
- * <p>Everything in the log counts, also what this member never heard to be committed: it may well
- * have been acknowledged by those who are lost. (etcd throws that away.)
+ * The implementation of {@code --force-new-cluster}: makes this member the only one, with the data it has, after a permanent loss of quorum. Appends the removal of all other members to the log, in a new term and marked committed, as if this member had been elected. <p>All log entries are kept, even those not known here to be committed: the lost members may have acknowledged them. (etcd discards them.)
  */
 public final class ForcedCluster {
     private static final Logger LOG = LoggerFactory.getLogger(ForcedCluster.class);
@@ -35,7 +30,9 @@ public final class ForcedCluster {
         this.self = self;
     }
 
-    /** Writes to the log what leaves this member alone; nothing when it is. Durable on return. */
+    /**
+ * Appends the changes that make this the only member, unless it already is. Durable on return.
+ */
     public static void force(LogStore log, AppliedState state, MemberId self) throws IOException {
         var found = log.recovered();
         var last = Math.max(found.last().index(), state.position().index());
@@ -74,9 +71,8 @@ public final class ForcedCluster {
     }
 
     /**
-     * Who is alone by the end of its log may not know that this end is committed: when the power
-     * went as it was written.
-     */
+ * After a power loss during the write, the removals may be in the log but not marked committed.
+ */
     private static void commitAll(LogStore log, LogStore.Recovered found) throws IOException {
         var hard = found.hardState();
         if (hard.commit() < found.last().index()) {
@@ -85,7 +81,9 @@ public final class ForcedCluster {
         }
     }
 
-    /** As of the end of the log. */
+    /**
+ * The membership as of the end of the log.
+ */
     private static Membership membership(LogStore log, LogStore.Recovered found, AppliedState state)
             throws IOException {
         var changes = new ArrayList<Entry>();
@@ -109,7 +107,7 @@ public final class ForcedCluster {
             var change = ChangeCodec.decode(entry.data()).change();
             return membership.refusal(change).isPresent() ? membership : membership.after(change);
         } catch (MalformedMessage e) {
-            throw new IOException("entry " + entry.index() + " of the log is no change", e);
+            throw new IOException("entry " + entry.index() + " of the log is not a valid membership change", e);
         }
     }
 }

@@ -6,7 +6,9 @@ import java.util.function.Consumer;
 import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
-/** What the log thread does with what it is given: write all of it, sync once, report. */
+/**
+ * The log thread's logic: writes a batch of tasks, syncs once, and reports completion.
+ */
 public final class LogWork {
     private final LogStore store;
 
@@ -14,15 +16,21 @@ public final class LogWork {
         this.store = store;
     }
 
-    /** A piece of work for the log thread, done strictly in order. */
+    /**
+ * A task for the log thread, executed strictly in order.
+ */
     public sealed interface Task {
         record Persist(DiskTask task) implements Task {}
 
-        /** Entries up to the index are in durable state and old enough to be forgotten. */
+        /**
+ * Entries up to the index are in durable state and old enough to be truncated.
+ */
         record Release(long upTo) implements Task {}
     }
 
-    /** Any failure is final: nothing may be acknowledged after it. */
+    /**
+ * Any failure is fatal: nothing may be acknowledged after it.
+ */
     public void run(List<Task> tasks, Consumer<Event> done) throws IOException {
         long written = 0;
         for (var task : tasks) {

@@ -7,7 +7,9 @@ import java.util.List;
 import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.Message.AppendAccepted;
 
-/** Holds back messages that promise something until it is on disk. */
+/**
+ * A queue that holds back messages until the state that they depend on is durable.
+ */
 final class PersistGate {
     private final Deque<Held> held = new ArrayDeque<>();
     private long handedOut;
@@ -15,12 +17,16 @@ final class PersistGate {
 
     private record Held(long task, Message message) {}
 
-    /** A disk task is under way. */
+    /**
+ * Records that a disk task was submitted.
+ */
     void handedOut(long task) {
         handedOut = task;
     }
 
-    /** Holds a message back until everything handed out so far is synced. */
+    /**
+ * Holds a message back until all tasks submitted so far are synced.
+ */
     void hold(Message message) {
         held.addLast(new Held(handedOut, message));
     }
@@ -29,7 +35,9 @@ final class PersistGate {
         persisted = Math.max(persisted, task);
     }
 
-    /** Messages that may leave; of acknowledgements in a row only the furthest. */
+    /**
+ * Returns the messages that may be sent; of consecutive acknowledgements only the highest.
+ */
     List<Message> release() {
         if (held.isEmpty() || held.getFirst().task() > persisted) {
             return List.of();

@@ -9,18 +9,16 @@ import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.RaftStart;
 
-/** Brings log and state together when a node starts. */
+/**
+ * The startup step that reconciles the log with the state.
+ */
 public final class Recovery {
     private Recovery() {}
 
     /**
-     * Where the node stands, once {@link Replay} has brought its state forward. State that is ahead
-     * of the log, or not in it, is a snapshot whose log had no time to follow: the log goes on
-     * behind the state. What was found is synced before it counts, since it may have been written
-     * and not synced.
-     *
-     * @throws IllegalStateException when entries between state and log are missing
-     */
+ * The initial Raft state, once {@link Replay} has advanced the state machine. State that is ahead of the log, or not in it, is a snapshot installed just before a crash: the log restarts after it. The recovered log is synced before use, since it may have been written but not synced.
+ * @throws IllegalStateException when entries between state and log are missing
+ */
     public static RaftStart start(LogStore store, AppliedState state) throws IOException {
         var found = store.recovered();
         var position = state.position();
@@ -48,7 +46,7 @@ public final class Recovery {
 
     static DataLossException missing(long state, long log) {
         return new DataLossException(
-                "state ends at entry %d, but the log begins behind %d: one of them is lost"
+                "state ends at entry %d, but the log begins after %d: one of them is lost"
                         .formatted(state, log));
     }
 
@@ -61,15 +59,14 @@ public final class Recovery {
     }
 
     /**
-     * Nobody is given a cluster's very first entry by a member that started with state: who lacks
-     * it lacks everything, and an image is all there is, while the entries may not be. A restored
-     * state holds what no entry brought, and logs that older versions restored begin with the
-     * founders as any other does, so nothing in them tells.
-     */
+ * The rule that a member that started with state never sends the cluster's first entry. A follower without it has nothing and gets a snapshot, since the entries may be incomplete: restored data is in no entry, and logs restored by older versions begin with bootstrap entries like any other, so they cannot be recognized.
+ */
     static final class FirstEntry {
         private FirstEntry() {}
 
-        /** The same start with a log that begins behind the first entry, once that is applied. */
+        /**
+ * The same start with a log that begins after the first entry, once that is applied.
+ */
         static RaftStart withheld(RaftStart start) {
             var applied = start.applied().position();
             var entries = start.entries();

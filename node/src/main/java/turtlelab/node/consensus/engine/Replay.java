@@ -11,9 +11,7 @@ import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.log.LogStore;
 
 /**
- * Applies, before an engine starts, what the state lacks and the engine will not hold in memory:
- * read from the log piece by piece, each a batch of its own, so that the state is committed in
- * between and no start needs more memory for a longer log.
+ * The startup replay of entries that the state lacks and the engine will not hold in memory. They are read in small batches, so that the state is committed in between and memory use does not grow with the log.
  */
 public final class Replay {
     private static final Logger LOG = LoggerFactory.getLogger(Replay.class);
@@ -30,17 +28,18 @@ public final class Replay {
         this.reached = state;
     }
 
-    /** What the apply thread does, done before there is one: {@link ApplyWork#run}. */
+    /**
+ * The apply logic, {@link ApplyWork#run}, called before the apply thread exists.
+ */
     public interface Applying {
         void run(List<ApplyWork.Task> tasks, Consumer<Event> done);
     }
 
     /**
-     * Brings a state forward to where the log's entries in memory begin; it may be there already.
-     *
-     * @return where the state stands now
-     * @throws IllegalStateException when entries between state and log are missing
-     */
+ * Advances the state to where the in-memory log begins, if it is not there already.
+ * @return the new applied state
+ * @throws IllegalStateException when entries between state and log are missing
+ */
     public static AppliedState into(AppliedState state, LogStore log, Applying applying)
             throws IOException {
         var replay = new Replay(applying, state);
@@ -48,7 +47,7 @@ public final class Replay {
         replay.apply();
         if (replay.reached.index() > state.index()) {
             LOG.info(
-                    "the state lacked entries {} to {} of the log",
+                    "replayed entries {} to {} of the log",
                     state.index() + 1,
                     replay.reached.index());
         }

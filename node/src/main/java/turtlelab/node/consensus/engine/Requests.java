@@ -12,8 +12,7 @@ import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.raft.Ready;
 
 /**
- * Who waits for an answer. A proposal is only ever answered by a refusal, so what was forwarded
- * waits here until newer ones push it out.
+ * The callbacks of pending requests. A proposal's callback is called only on refusal, so a forwarded one stays here until newer ones evict it.
  */
 final class Requests {
     private static final int FORWARDED = 4096;
@@ -43,7 +42,9 @@ final class Requests {
         transfers.put(id, answer);
     }
 
-    /** Appended here: it will not be refused any more. */
+    /**
+ * Forgets a proposal that was appended here, since it can no longer be refused.
+ */
     void accepted(long id) {
         proposals.remove(id);
     }
@@ -64,7 +65,9 @@ final class Requests {
         }
     }
 
-    /** The node stops: everyone who waits is told. */
+    /**
+ * Fails all pending reads and transfers, at shutdown.
+ */
     void refuseAll(Refusal refusal) {
         var ids = new ArrayList<Long>(reads.keySet());
         ids.addAll(transfers.keySet());

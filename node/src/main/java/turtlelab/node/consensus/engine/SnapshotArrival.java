@@ -8,7 +8,7 @@ import turtlelab.node.consensus.Message.SnapshotChunk;
 import turtlelab.node.consensus.Message.SnapshotOffer;
 
 /**
- * The snapshot that comes in: one at a time, and its successor is begun when all of it is closed.
+ * The receiver of snapshots: one at a time, and the next starts only once the last is closed.
  */
 final class SnapshotArrival {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotArrival.class);
@@ -26,7 +26,9 @@ final class SnapshotArrival {
         this.ports = ports;
     }
 
-    /** A newer offer takes the place of what is under way, unless that is whole already. */
+    /**
+ * A newer offer replaces the transfer in progress, unless that is already complete.
+ */
     void offered(SnapshotOffer offer) {
         var current = receiving;
         if (current == null) {
@@ -93,7 +95,9 @@ final class SnapshotArrival {
         return receiving == null;
     }
 
-    /** What its sender has forgotten is not kept. */
+    /**
+ * Discards a transfer whose sender has gone silent.
+ */
     void tick() {
         var current = receiving;
         if (current != null
@@ -101,7 +105,7 @@ final class SnapshotArrival {
                 && !current.opening()
                 && !current.installing()) {
             LOG.warn(
-                    "the snapshot as of {} is discarded: nothing more of it comes from {}",
+                    "the snapshot as of {} is discarded: timed out waiting for {}",
                     current.offer().mark().index(),
                     current.offer().from());
             current.abandon();

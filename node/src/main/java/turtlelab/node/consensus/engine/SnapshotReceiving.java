@@ -9,7 +9,9 @@ import turtlelab.node.consensus.Message.SnapshotChunk;
 import turtlelab.node.consensus.Message.SnapshotOffer;
 import turtlelab.node.consensus.SnapshotWriter;
 
-/** One snapshot coming in: opened, written piece by piece, installed when it is whole. */
+/**
+ * One incoming snapshot: opened, written chunk by chunk, and installed when complete.
+ */
 final class SnapshotReceiving {
     private static final int MOST_UNHEEDED = 8;
 
@@ -37,12 +39,16 @@ final class SnapshotReceiving {
         return offer;
     }
 
-    /** Whether its writer is still to come. */
+    /**
+ * Whether its writer is not open yet.
+ */
     boolean opening() {
         return opening;
     }
 
-    /** Whether it is too late to make room for another snapshot. */
+    /**
+ * Whether it is too late to replace it with another snapshot.
+ */
     boolean installing() {
         return installing;
     }
@@ -54,13 +60,12 @@ final class SnapshotReceiving {
     }
 
     /**
-     * The sender asks where it stands. While something is being written that is soon told anyway,
-     * and to tell it now would look like a loss; but not for ever, since silence looks like death.
-     */
+ * Handles the sender's progress probe. During a write it is ignored, since the current offset would look like a loss and a response follows anyway; but not forever, or the sender would time out.
+ */
     void asked() {
         quietTicks = 0;
         if (installing) {
-            written = taken; // It has all of it; what is wrong with it is told when that is known.
+            written = taken; // All is received; any error is reported once it is known.
         }
         if (!opening && (taken == written || ++unheeded == MOST_UNHEEDED)) {
             unheeded = 0;
@@ -68,12 +73,16 @@ final class SnapshotReceiving {
         }
     }
 
-    /** How long the sender has been silent. */
+    /**
+ * Counts a tick; returns how long the sender has been silent.
+ */
     int tick() {
         return ++quietTicks;
     }
 
-    /** Takes the piece that comes next; tells the sender where it stands when it is another. */
+    /**
+ * Accepts the next expected chunk; for any other, responds with the current offset.
+ */
     void received(SnapshotChunk chunk) {
         quietTicks = 0;
         if (writer == null || chunk.offset() != taken || installing || damaged(chunk)) {
@@ -98,7 +107,9 @@ final class SnapshotReceiving {
         }
     }
 
-    /** Tells the sender how it stands. */
+    /**
+ * Reports the progress to the sender.
+ */
     void answer(Stage stage) {
         Message answer =
                 new SnapshotAnswer(
@@ -106,7 +117,9 @@ final class SnapshotReceiving {
         ports.transport().send(offer.from(), answer);
     }
 
-    /** It will not be installed. */
+    /**
+ * Discards the snapshot without installing it.
+ */
     void abandon() {
         if (writer != null) {
             ports.snapshots().accept(new SnapshotWork.Task.CloseWriter(offer.transfer(), writer));

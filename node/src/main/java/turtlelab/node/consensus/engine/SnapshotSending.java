@@ -11,9 +11,7 @@ import turtlelab.node.consensus.Message.SnapshotChunk;
 import turtlelab.node.consensus.SnapshotReader;
 
 /**
- * One snapshot on its way to one follower: offered, then streamed with a window. Nothing is sent
- * again that is only slow: in doubt the follower is asked where it stands, behind all that is under
- * way, and what it lacks then was lost.
+ * One snapshot being sent to one follower: offered, then streamed with a window. Slow chunks are never resent. Instead a probe is queued after all chunks in flight, and whatever the follower lacks when it responds was lost.
  */
 final class SnapshotSending {
     private static final int ASK_HEARTBEATS = 5;
@@ -49,16 +47,22 @@ final class SnapshotSending {
         offer();
     }
 
-    /** From whom to whom, in which term, under which number. */
+    /**
+ * The sender, receiver, term and ID of a transfer.
+ */
     record Route(MemberId from, MemberId to, long term, long transfer) {}
 
-    /** A piece and when it left; one that was repeated tells nothing of the link's speed. */
+    /**
+ * A chunk and its send time; a resent chunk is not used to measure the link's speed.
+ */
     private record Sent(SnapshotChunk chunk, long tick, boolean repeated) {
         long end() {
             return chunk.offset() + chunk.data().length();
         }
 
-        /** An empty last piece adds no byte: only the installation shows that it came. */
+        /**
+ * An empty last chunk adds no byte: only the installation shows that it arrived.
+ */
         boolean answeredBy(long received) {
             return end() <= received && !(chunk.last() && chunk.data().isEmpty());
         }
@@ -78,9 +82,8 @@ final class SnapshotSending {
     }
 
     /**
-     * The follower has so much. Less than it had is old news, or it was restarted and lost what it
-     * had: then it asks for pieces that are gone here, and only another snapshot helps.
-     */
+ * Handles the follower's offset. A lower one than before is stale, or the follower restarted and lost its data: then it needs chunks that are gone here, and only a new snapshot helps.
+ */
     void answered(long received) {
         boolean lost = asked && received == acknowledged;
         wanted = true;
@@ -122,7 +125,9 @@ final class SnapshotSending {
         readMore();
     }
 
-    /** Asks in doubt; false when the follower has been silent or behind for too long. */
+    /**
+ * Probes when idle; returns false if the follower has been silent or behind for too long.
+ */
     boolean tick() {
         now++;
         budget = config.snapshotBytesPerTick();
@@ -173,10 +178,8 @@ final class SnapshotSending {
     }
 
     /**
-     * How much of a snapshot is under way at a time: no more than its link carries within a
-     * heartbeat. All that a leader says to the member waits behind it, and a follower that hears
-     * nothing for too long seeks another leader.
-     */
+ * A congestion window that limits the bytes in flight to what the link carries within a heartbeat. All other messages to the member queue behind them, and a follower that gets none for too long starts an election.
+ */
     static final class SnapshotPace {
         private static final int SMALLEST_PIECE = 4 << 10;
 
@@ -194,20 +197,23 @@ final class SnapshotSending {
             this.window = smallest;
         }
 
-        /** The size of the next piece. */
+        /**
+ * The size of the next chunk.
+ */
         int pieceBytes() {
             return Math.clamp(window / config.chunksInFlight(), smallest, config.chunkBytes());
         }
 
-        /** Whether another piece may leave while so many bytes are under way. */
+        /**
+ * Whether another chunk may be sent with this many bytes in flight.
+ */
         boolean hasRoom(long underWay) {
             return underWay + pieceBytes() <= window;
         }
 
         /**
-         * A piece was answered. What takes longer than the quickest did has waited behind others;
-         * then fewer are sent, once for all that were under way.
-         */
+ * Records an acknowledged chunk. One that took longer than the fastest was queued behind others; the window is then halved, once for all chunks that were in flight.
+ */
         void answered(int bytes, long sentAt, long now) {
             long took = now - sentAt;
             quickest = Math.min(quickest, took);

@@ -15,7 +15,9 @@ import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.Message.SnapshotAnswer;
 import turtlelab.node.consensus.raft.Input;
 
-/** All snapshots under way: at most one to each follower, and at most one coming in. */
+/**
+ * The snapshot transfers in progress: at most one to each follower, and at most one incoming.
+ */
 final class SnapshotTraffic {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotTraffic.class);
 
@@ -37,7 +39,9 @@ final class SnapshotTraffic {
         this.rest = new SnapshotRest(config.raft().electionTicks());
     }
 
-    /** A follower needs a snapshot; one that is under way already will do. */
+    /**
+ * Requests a snapshot for a follower, unless one is already in progress.
+ */
     void wanted(MemberId to, long transfer) {
         boolean underWay =
                 captures.containsKey(to)
@@ -49,7 +53,9 @@ final class SnapshotTraffic {
         }
     }
 
-    /** This node leads in a term, or no longer: what it sends belongs to one term. */
+    /**
+ * Sets the term in which this node is leader, or 0; a change cancels all outgoing transfers.
+ */
     void leads(long newTerm) {
         if (newTerm != term) {
             term = newTerm;
@@ -57,7 +63,7 @@ final class SnapshotTraffic {
             resting.clear();
             rest.forgetAll();
             for (var sending : sendings.values()) {
-                LOG.info("the snapshot for {} ends: this member leads no more", sending.to());
+                LOG.info("the snapshot for {} is cancelled: this member is no longer the leader", sending.to());
                 sending.close();
             }
             sendings.clear();
@@ -115,7 +121,7 @@ final class SnapshotTraffic {
         if (to != null) {
             captures.remove(to);
             rest.refused(to);
-            LOG.warn("there is no snapshot for {} now: {}", to, failed.reason());
+            LOG.warn("cannot capture a snapshot for {}: {}", to, failed.reason());
             core.accept(new Input.SnapshotSent(to, 0));
         }
         refused(failed.transfer(), failed.reason());
@@ -134,7 +140,7 @@ final class SnapshotTraffic {
         for (var transfer : sendings.keySet().stream().sorted().toList()) {
             var sending = sendings.get(transfer);
             if (sending != null && !sending.tick()) {
-                broken(transfer, "it does not answer, or has lost what it had");
+                broken(transfer, "the follower does not respond, or has lost the data it received");
             }
         }
     }
@@ -147,7 +153,7 @@ final class SnapshotTraffic {
         switch (answer.stage()) {
             case RECEIVING -> sending.answered(answer.offset());
             case INSTALLED -> installed(answer.transfer());
-            case REJECTED -> refused(answer.transfer(), "it was not taken there");
+            case REJECTED -> refused(answer.transfer(), "the follower rejected it");
         }
     }
 
@@ -185,7 +191,7 @@ final class SnapshotTraffic {
         var sending = sendings.get(transfer);
         if (sending != null) {
             LOG.warn(
-                    "the snapshot for {} ended after {} bytes: {}",
+                    "the snapshot for {} failed after {} bytes: {}",
                     sending.to(),
                     sending.acknowledged(),
                     why);
@@ -209,10 +215,8 @@ final class SnapshotTraffic {
     }
 
     /**
-     * A member that could not take a snapshot in, because its disk is full perhaps, gets the next
-     * one after a pause, longer each time: it cannot be cured by sending it everything again at
-     * once.
-     */
+ * An exponential backoff for a member that rejected a snapshot, perhaps because its disk is full: resending everything at once would not help.
+ */
     static final class SnapshotRest {
         private static final int LONGEST_ELECTIONS = 16;
 

@@ -10,7 +10,9 @@ import turtlelab.node.consensus.SnapshotReader;
 import turtlelab.node.consensus.SnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
 
-/** What the snapshot thread does: reads and writes pieces, and closes what is over. */
+/**
+ * The snapshot thread's logic: reads and writes chunks, and closes finished transfers.
+ */
 public final class SnapshotWork {
     private final StateMachine machine;
     private final int chunkBytes;
@@ -20,20 +22,24 @@ public final class SnapshotWork {
         this.chunkBytes = chunkBytes;
     }
 
-    /** A piece of work for the snapshot thread. */
+    /**
+ * A task for the snapshot thread.
+ */
     public sealed interface Task {
         long transfer();
 
         /**
-         * @param bytes the most that the piece may have
-         */
+ * 
+ * @param bytes the maximum size of the chunk
+ */
         record Read(long transfer, SnapshotReader reader, int bytes) implements Task {}
 
         record Open(long transfer, SnapshotMark mark) implements Task {}
 
         /**
-         * @param size of the snapshot after this piece
-         */
+ * 
+ * @param size of the snapshot after this chunk
+ */
         record Write(long transfer, SnapshotWriter writer, Bytes data, long size, boolean last)
                 implements Task {}
 
@@ -52,7 +58,9 @@ public final class SnapshotWork {
         }
     }
 
-    /** What the machine said, without the words of those who passed it on. */
+    /**
+ * The root cause's message, without those of the wrapping exceptions.
+ */
     static String reason(IOException failure) {
         Throwable first = failure;
         while (first.getCause() != null) {

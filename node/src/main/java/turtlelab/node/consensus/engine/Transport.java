@@ -5,8 +5,7 @@ import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Message;
 
 /**
- * Carries messages to other members. {@code send} never blocks and never throws; it may lose,
- * delay, duplicate and reorder. Queues behind it are bounded: what does not fit is dropped.
+ * A transport for messages to other members. {@code send} never blocks and never throws; it may lose, delay, duplicate and reorder. Its queues are bounded, and drop what does not fit.
  */
 public interface Transport {
     void send(MemberId to, Message message);

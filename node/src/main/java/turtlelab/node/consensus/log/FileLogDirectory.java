@@ -43,17 +43,18 @@ public final class FileLogDirectory implements LogDirectory {
         this.spare = new SpareFile(path.resolve("spare" + SegmentName.TEMPORARY));
     }
 
-    /** Opens the directory without noting what is done to it. */
+    /**
+ * Opens the directory without exporting metrics.
+ */
     public static FileLogDirectory open(Path path) throws IOException {
         return open(path, LogFigures.ofNobody());
     }
 
     /**
-     * Opens the directory, making it when it is missing, and locks it.
-     *
-     * @param figures what is done to its files is noted there
-     * @throws IOException also when another process has it open; the message says so
-     */
+ * Opens and locks the directory, creating it if needed.
+ * @param figures records writes and syncs
+ * @throws IOException on an I/O error, or if another process holds the lock
+ */
     public static FileLogDirectory open(Path path, LogFigures figures) throws IOException {
         if (!Files.isDirectory(path)) {
             Files.createDirectories(path, OWNERS_DIRECTORY);
@@ -124,7 +125,9 @@ public final class FileLogDirectory implements LogDirectory {
         }
     }
 
-    /** Really written, not left as a hole, so that blocks are found before they are needed. */
+    /**
+ * Writes real zeros instead of a sparse file, so that blocks are allocated in advance.
+ */
     static void writeZeros(Path file, long size) throws IOException {
         try (var channel = openChannel(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
             var zeros = ByteBuffer.allocateDirect(ZEROS);

@@ -7,8 +7,7 @@ import java.nio.file.Path;
 import turtlelab.node.base.DiskTrouble;
 
 /**
- * A file of the real file system. An interrupt would close it for good, as it does any FileChannel;
- * whoever writes the log is never interrupted, and nobody else has the file.
+ * A log file on the real file system. An interrupt would close its FileChannel, so only the log writer uses it, and that thread is never interrupted.
  */
 final class FileLogFile implements LogFile {
     private static final int PIECE = 1 << 20;
@@ -42,7 +41,9 @@ final class FileLogFile implements LogFile {
         }
     }
 
-    /** In pieces: Java reads through memory outside the heap, as much as it is asked for. */
+    /**
+ * Reads in chunks: the JDK allocates a direct buffer as large as each read.
+ */
     @Override
     public void read(long position, ByteBuffer into) throws IOException {
         int end = into.limit();

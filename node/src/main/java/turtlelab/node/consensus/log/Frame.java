@@ -4,10 +4,10 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * The form of one record. All numbers big-endian; records start at multiples of eight.
+ * The layout of one WAL record. All numbers big-endian; records start at multiples of eight.
  *
  * <pre>
- *  0  CRC32C of segment number, offset and bytes 4-23: the header is whole and where it belongs
+ *  0  CRC32C of segment number, offset and bytes 4-23: the header is intact and not misplaced
  *  4  CRC32C of bytes 8 to the end of the payload: the record's own, and the next one's "previous"
  *  8  length of the payload
  * 12  the previous record's CRC: the chain
@@ -17,7 +17,7 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>The marks end header and record with a byte that is never zero, so a write that did not get to
- * the end can be told from a flipped bit. The synced offset tells which records were promised when
+ * the end can be told from a flipped bit. The synced offset tells which records were durable when
  * a later one was written: damage before that is corruption, damage behind it may be a torn write.
  */
 final class Frame {
@@ -52,7 +52,9 @@ final class Frame {
         return bodyCrc;
     }
 
-    /** Whether a header belongs to this place and its record fits before {@code limit}. */
+    /**
+ * Whether the header is valid for this segment and offset, and its record fits in the buffer.
+ */
     boolean headerValid(ByteBuffer segment, int at, long number) {
         if (segment.limit() - at < HEADER || segment.get(at + HEADER - 1) != MARK) {
             return false;
@@ -78,9 +80,8 @@ final class Frame {
     }
 
     /**
-     * Whether a broken piece looks like a write that was interrupted: its end, or one of its
-     * sectors, never arrived.
-     */
+ * Whether a damaged range looks like a torn write: its end or one of its sectors is zero.
+ */
     static boolean looksTorn(ByteBuffer segment, int from, int to) {
         if (to > segment.limit() || segment.get(to - 1) == 0) {
             return true;
@@ -107,9 +108,8 @@ final class Frame {
     }
 
     /**
-     * Where the last byte that is not zero ends, {@code from} if there is none. Most of a segment
-     * is zeros that wait to be overwritten: they are compared in large pieces, from the end.
-     */
+ * Returns the offset after the last non-zero byte, or {@code from} if there is none. Most of a segment is preallocated zeros, so it is compared in large chunks from the end.
+ */
     static int written(ByteBuffer segment, int from) {
         int end = segment.limit();
         while (end > from) {
@@ -147,6 +147,8 @@ final class Frame {
         return (int) crc.getValue();
     }
 
-    /** What a record's header says beside its checksums. */
+    /**
+ * The header fields other than the checksums.
+ */
     record Fields(int type, int length, int previous, int synced, long segment, long offset) {}
 }

@@ -4,11 +4,12 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The port to the directory of the log, held by one process at a time. Creating, renaming and
- * deleting survive a loss of power only after {@link #sync}.
+ * The WAL directory, locked by one process at a time. Creates, renames and deletes survive a power loss only after {@link #sync}.
  */
 public interface LogDirectory extends AutoCloseable {
-    /** Where it is, for messages to people. */
+    /**
+ * The path, for error messages.
+ */
     String name();
 
     List<String> list() throws IOException;
@@ -24,7 +25,9 @@ public interface LogDirectory extends AutoCloseable {
 
     void sync() throws IOException;
 
-    /** A hint that a file of this size will be created soon; may be made ready meanwhile. */
+    /**
+ * Hints that a file of this size will be created soon, so it can be preallocated.
+ */
     void prepare(long size);
 
     @Override

@@ -5,19 +5,22 @@ import turtlelab.node.base.Durations;
 import turtlelab.node.base.Time;
 
 /**
- * What the log did to its disk since the start. Any thread.
- *
- * @param time to measure with
- * @param syncs how long each took
- * @param writtenBytes with all that stands around the records
+ * The WAL's disk metrics since startup. Thread-safe.
+ * @param time the clock that times syncs
+ * @param syncs sync latencies
+ * @param writtenBytes bytes written, including framing
  */
 public record LogFigures(Time time, Durations syncs, LongAdder writtenBytes) {
-    /** Nothing yet. */
+    /**
+ * Creates empty metrics.
+ */
     public LogFigures(Time time) {
         this(time, Durations.ofDisk(), new LongAdder());
     }
 
-    /** For a log whose figures nobody looks at. */
+    /**
+ * Returns metrics that are not exported.
+ */
     public static LogFigures ofNobody() {
         return new LogFigures(Time.SYSTEM);
     }

@@ -3,7 +3,9 @@ package turtlelab.node.consensus.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-/** The port to one file of the log. What was written counts as kept only after {@link #force}. */
+/**
+ * One file of the WAL. Writes are durable only after {@link #force}.
+ */
 public interface LogFile extends AutoCloseable {
     long size() throws IOException;
 

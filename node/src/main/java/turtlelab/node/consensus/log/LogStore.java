@@ -9,48 +9,37 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * The port to the durable log: hard state and entries. Used by one thread at a time, the log
- * thread.
- *
- * <p>A failed call throws, and from then on every call does: what a disk kept of a failed write or
- * sync nobody knows, so the node stops, retries nothing and acknowledges nothing.
+ * Durable storage for the Raft hard state and log entries. Used only by the log thread. <p>After one call fails, all later calls throw. The disk's contents are unknown after a failed write or sync, so the node stops without retrying or acknowledging anything.
  */
 public interface LogStore extends AutoCloseable {
     /**
-     * What was found when the log was opened: the newest entries, among them all that are not known
-     * to be committed. Handed out once, because it is large.
-     */
+ * Returns the newest entries found on opening, including all that are not known to be committed. Available only once, because it is large.
+ */
     Recovered recovered();
 
     /**
-     * Reads again what lies before {@link Recovered#start}, all of it committed: the log may be far
-     * larger than the heap. To be used before the log is written to.
-     *
-     * @param from the first index that is wanted
-     * @param reader gets the entries in order, as far as the log still has them
-     */
+ * Streams the committed entries before {@link Recovered#start}, since the log may be far larger than the heap. Call before the first write.
+ * @param from the first index to read
+ * @param reader receives, in order, the entries that the log still has
+ */
     void replay(long from, Consumer<Entry> reader) throws IOException;
 
     /**
-     * Writes a hard state, if there is a new one, and entries that follow each other. A first entry
-     * at or before the last index replaces it and everything behind it. Promised only by the next
-     * {@link #sync}.
-     */
+ * Writes the hard state, if not null, and consecutive entries. A first entry at or before the last index replaces the suffix from its index. Durable only after the next {@link #sync}.
+ */
     void append(@Nullable HardState hardState, List<Entry> entries) throws IOException;
 
     /** Returns when everything appended so far would survive a loss of power. */
     void sync() throws IOException;
 
     /**
-     * Entries up to here are not needed any more: they are committed, and durable in applied state.
-     * The store forgets what it can forget cheaply, so {@link Recovered#start} may lie before this.
-     */
+ * Allows truncation up to this index: these entries are committed and durable in the applied state. The store deletes only what is cheap to delete, so {@link Recovered#start} may be lower.
+ */
     void release(long upToIndex) throws IOException;
 
     /**
-     * Forgets all entries and goes on behind a position: a snapshot up to it was installed and is
-     * durable. Durable on return.
-     */
+ * Discards all entries and continues after the position of a durably installed snapshot. Durable on return.
+ */
     void restart(LogPosition position, HardState hardState) throws IOException;
 
     @Override

@@ -9,8 +9,7 @@ import turtlelab.node.consensus.Entry;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * The newest entries of a log while it is read: all that may still be replaced, and before them
- * committed ones up to a bound. So a log can be read that is far larger than the heap.
+ * A buffer of the newest entries during recovery: all uncommitted ones, preceded by committed ones up to a size limit. It allows reading a log that is far larger than the heap.
  */
 final class NewestEntries {
     private final Deque<Entry> entries = new ArrayDeque<>();
@@ -21,9 +20,10 @@ final class NewestEntries {
     private long bytes;
 
     /**
-     * @param mostBytes of committed entries, with what may still be replaced behind them
-     * @param leaving gets, in order, the committed entries for which there is no room
-     */
+ * 
+ * @param mostBytes the total size above which committed entries are evicted
+ * @param leaving receives the evicted entries in order
+ */
     NewestEntries(long mostBytes, Consumer<Entry> leaving) {
         this.mostBytes = mostBytes;
         this.leaving = leaving;
@@ -42,14 +42,18 @@ final class NewestEntries {
         return new ArrayList<>(entries);
     }
 
-    /** Everything so far means nothing any more: the log goes on behind a position. */
+    /**
+ * Discards all entries; the log continues after the position.
+ */
     void restart(LogPosition position) {
         entries.clear();
         bytes = 0;
         start = position;
     }
 
-    /** Adds an entry that stands at most one behind the last; it replaces all from its index on. */
+    /**
+ * Adds an entry whose index is at most last + 1, replacing the suffix from that index.
+ */
     void put(Entry entry) {
         while (!entries.isEmpty() && entries.getLast().index() >= entry.index()) {
             bytes -= entries.removeLast().size();
@@ -59,7 +63,9 @@ final class NewestEntries {
         makeRoom();
     }
 
-    /** What stands up to the index is committed, so nothing will replace it. */
+    /**
+ * Marks entries up to the index as committed, which allows their eviction.
+ */
     void committed(long index) {
         committed = Math.max(committed, index);
         makeRoom();

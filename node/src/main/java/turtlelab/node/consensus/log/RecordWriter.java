@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Lays records one behind the other in a buffer that is used again and again, so that a batch of
- * any number of records is one write. Knows the place and the chain; does not know what records
- * mean.
+ * A writer that frames records in a reusable buffer, so that a batch takes one write. It tracks the file offset and the checksum chain, and does not interpret records.
  */
 final class RecordWriter {
     private final Frame frame = new Frame();
@@ -19,9 +17,10 @@ final class RecordWriter {
     private int synced;
 
     /**
-     * @param buffer handed on from segment to segment
-     * @param tail what is in the file already
-     */
+ * 
+ * @param buffer reused across segments
+ * @param tail the end of the file's existing records
+ */
     RecordWriter(ByteBuffer buffer, LogFile file, long number, Tail tail) {
         this.standing = buffer.clear();
         this.buffer = standing;
@@ -84,6 +83,8 @@ final class RecordWriter {
         }
     }
 
-    /** Where a segment goes on: offset, checksum of the last record, and how far it was synced. */
+    /**
+ * The append position of a segment: offset, last record's checksum and synced offset.
+ */
     record Tail(int offset, int previous, int synced) {}
 }

@@ -11,8 +11,7 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.log.LogStore.Recovered;
 
 /**
- * Reads a log, segment by segment, and changes nothing. In memory are one segment and the {@link
- * NewestEntries}, however long the log is.
+ * A read-only scan of the WAL. It holds only one segment and the {@link NewestEntries} in memory, however long the log is.
  */
 final class Recovery {
     private final LogDirectory directory;
@@ -30,11 +29,10 @@ final class Recovery {
     }
 
     /**
-     * Checks all of a log.
-     *
-     * @param mostBytes of committed entries that are kept in memory
-     * @return what was found; null when there is no segment
-     */
+ * Reads and validates the whole log.
+ * @param mostBytes the limit on committed entries kept in memory
+ * @return the result, or null if there is no segment
+ */
     static @Nullable Found read(LogDirectory directory, WalRules rules, long mostBytes)
             throws IOException {
         var names =
@@ -75,7 +73,7 @@ final class Recovery {
             take(name, last, head);
         }
         if (last == null) {
-            throw new IllegalStateException("a log without a segment was to be read");
+            throw new IllegalStateException("cannot read a WAL without segments");
         }
         var torn = last.checkTail();
         var recovered = new Recovered(reachedState(), entries.start(), entries.all());
@@ -83,9 +81,8 @@ final class Recovery {
     }
 
     /**
-     * A crash may keep the first entry of a term and lose the hard state that was written behind
-     * it. The node cannot have voted in that term, since a vote would have been synced.
-     */
+ * A crash may keep the first entry of a term and lose the hard state written after it. The node cannot have voted in that term, since a vote would have been synced.
+ */
     private HardState reachedState() {
         var term = entries.last().term();
         return term > hardState.term()
@@ -121,7 +118,7 @@ final class Recovery {
             switch (record) {
                 case WalRecord.State(var state) -> reached(state);
                 case WalRecord.Logged(var entry) -> place(scan, entry);
-                case WalRecord.Head _ -> throw scan.damaged(scan.tail().offset(), "a second head");
+                case WalRecord.Head _ -> throw scan.damaged(scan.tail().offset(), "duplicate segment header");
             }
         }
     }
@@ -132,10 +129,8 @@ final class Recovery {
     }
 
     /**
-     * An entry replaces what stands at its index and behind. At or before the start it can only
-     * stand when the segment with the entries it replaced was released: then all that counts begins
-     * with it.
-     */
+ * Replaces the suffix from the entry's index. That index is at or before the start only if the segment with the replaced entries was released; the log then restarts at this entry.
+ */
     private void place(SegmentScan scan, Entry entry) throws IOException {
         if (entry.index() > entries.last().index() + 1) {
             throw scan.damaged(scan.tail().offset(), "entry " + entry.index() + " leaves a gap");
@@ -149,14 +144,15 @@ final class Recovery {
     }
 
     /**
-     * A segment.
-     *
-     * @param before the log's last index when it was begun
-     * @param highest the highest index that any of its entries ever had, or that one
-     */
+ * A segment and its index range.
+ * @param before the log's last index when the segment was created
+ * @param highest the highest index ever written to it, at least {@code before}
+ */
     record Segment(SegmentName name, long before, long highest) {}
 
-    /** Entries from one index to another, for somebody who reads them in order. */
+    /**
+ * An index range to replay, with the consumer of its entries.
+ */
     static final class Stretch {
         private final long first;
         private final long last;
@@ -180,7 +176,9 @@ final class Recovery {
             return passed >= last;
         }
 
-        /** Where its entries stand: not before the last segment that was begun before them. */
+        /**
+ * Returns the segments to read, from the last one created before the range begins.
+ */
         private List<Segment> in(List<Segment> segments) {
             int from = segments.size() - 1;
             while (from > 0 && segments.get(from).before() >= first) {
@@ -191,12 +189,11 @@ final class Recovery {
     }
 
     /**
-     * A log as it was found.
-     *
-     * @param stale segments in front of a restart, of no use any more
-     * @param last the last segment, read to its end
-     * @param torn whether a torn write was found behind the end
-     */
+ * The result of recovery.
+ * @param stale obsolete segments from before a log restart
+ * @param last the last segment, read to its end
+ * @param torn whether a torn write follows the last record
+ */
     record Found(
             Recovered recovered,
             List<Segment> segments,

@@ -5,7 +5,9 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one segment record by record, as far as they are whole and follow each other. */
+/**
+ * A reader that returns a segment's records as long as they are intact and their checksums chain.
+ */
 final class SegmentScan {
     private static final long MAX_SEGMENT = 256L << 20;
 
@@ -27,17 +29,16 @@ final class SegmentScan {
     }
 
     /**
-     * Reads a segment.
-     *
-     * @param done a scan that is not needed any more: its memory is used again
-     */
+ * Loads a segment.
+ * @param done a finished reader whose buffer is reused
+ */
     static SegmentScan of(
             LogDirectory directory, WalRules rules, SegmentName name, @Nullable SegmentScan done)
             throws IOException {
         var place = directory.name() + "/" + name.file();
         try (var file = directory.open(name.file())) {
             if (file.size() > MAX_SEGMENT) {
-                throw new WalCorruptedException(place, 0, "far larger than any segment");
+                throw new WalCorruptedException(place, 0, "the file exceeds the maximum segment size");
             }
             var bytes = room((int) file.size(), done);
             file.read(0, bytes);
@@ -51,15 +52,19 @@ final class SegmentScan {
                 : ByteBuffer.allocate(size);
     }
 
-    /** The first record; a segment is not referred to before this one was synced. */
+    /**
+ * Reads the header record, which was synced before the segment got its final name.
+ */
     WalRecord.Head head() throws IOException {
         if (next() instanceof WalRecord.Head head) {
             return head;
         }
-        throw damaged(0, "the segment does not begin with its head");
+        throw damaged(0, "the segment header is missing");
     }
 
-    /** The next record, or null where nothing whole stands that follows the last one. */
+    /**
+ * Returns the next record, or null if no intact record continues the chain.
+ */
     @Nullable WalRecord next() throws IOException {
         if (!whole(offset) || bytes.getInt(offset + 12) != previous) {
             return null;
@@ -73,18 +78,18 @@ final class SegmentScan {
         return record;
     }
 
-    /** What the next segment has to follow. */
+    /**
+ * Returns the end that the next segment must chain to.
+ */
     End end() {
         var next = Math.min(offset + Frame.HEADER, bytes.limit());
         return new End(place, offset, previous, Frame.allZero(bytes, offset, next));
     }
 
     /**
-     * Decides what stands behind the last record of the last segment: nothing or a torn write, both
-     * of which may be overwritten; or something that was promised and is damaged.
-     *
-     * @return whether there is a torn write to be cut
-     */
+ * Checks the bytes after the last record of the last segment. Zeros or a torn write may be overwritten; damage to synced data throws.
+ * @return whether there is a torn write to truncate
+ */
     boolean checkTail() throws IOException {
         int written = Frame.written(bytes, offset);
         var damage = damageBehindEnd(written);
@@ -94,7 +99,9 @@ final class SegmentScan {
         return written > offset;
     }
 
-    /** What is wrong behind the last record; null when it is a torn write or nothing. */
+    /**
+ * Describes the damage after the last record; null if there is none or only a torn write.
+ */
     private @Nullable String damageBehindEnd(int written) {
         for (int at = offset; at + Frame.HEADER <= written; at += 8) {
             if (whole(at) && bytes.getInt(at + 16) > offset) {
@@ -109,7 +116,9 @@ final class SegmentScan {
                 : "a damaged last record, written to its end and then changed";
     }
 
-    /** The records from a place on; with a torn write, also zeros for it and all behind. */
+    /**
+ * Returns the records from an offset on; a torn write and all after it become zeros.
+ */
     ByteBuffer repaired(int from, boolean torn) {
         for (int at = offset; torn && at < bytes.limit(); at++) {
             bytes.put(at, (byte) 0);
@@ -125,7 +134,9 @@ final class SegmentScan {
         return new RecordWriter.Tail(offset, previous, proven);
     }
 
-    /** The checksum that this segment's head says the record before it has. */
+    /**
+ * The previous segment's last checksum, as recorded in this segment's header.
+ */
     int chainedTo() {
         return bytes.getInt(12);
     }
@@ -152,21 +163,19 @@ final class SegmentScan {
         } catch (IllegalArgumentException
                 | IndexOutOfBoundsException
                 | BufferUnderflowException e) {
-            throw damaged(offset, "a record of a form unknown to this version: " + e);
+            throw damaged(offset, "unsupported record format: " + e);
         }
     }
 
     /**
-     * How a segment ends.
-     *
-     * @param clean whether nothing stands behind its last record
-     */
+ * The end of a segment.
+ * @param clean whether zeros follow its last record
+ */
     record End(String place, int offset, int previous, boolean clean) {
         /**
-         * Checks it against the next segment.
-         *
-         * @param successorsPrevious what the head there says that the last record's checksum is
-         */
+ * Verifies the checksum chain into the next segment.
+ * @param successorsPrevious the previous checksum recorded in that segment's header
+ */
         void check(int successorsPrevious) throws IOException {
             if (!clean) {
                 throw new WalCorruptedException(

@@ -14,8 +14,7 @@ import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The next segment's zeros, written beside the work on a thread of their own, so that the log
- * thread finds them ready. Used by the log thread.
+ * A preallocator that zero-fills the next segment on a background thread. Used by the log thread.
  */
 final class SpareFile {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
@@ -38,7 +37,9 @@ final class SpareFile {
         ready = written;
     }
 
-    /** Gives the spare away if there is one of this size; waits for it when it is being written. */
+    /**
+ * Moves a preallocated file of this size, if any, to the target; waits until it is written.
+ */
     boolean moveTo(Path target, long wanted) throws IOException {
         if (ready == null || size != wanted) {
             return false;

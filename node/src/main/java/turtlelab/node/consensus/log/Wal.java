@@ -13,16 +13,7 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * The write-ahead log: segments of a fixed size, each beginning with a {@link WalRecord.Head} that
- * makes those before it dispensable. Records are only ever added at the end; a suffix is replaced
- * by writing the new entries behind the old ones.
- *
- * <p>What holds at every moment, also across a loss of power: a segment has a name that counts only
- * when its head is synced and the segment before it is synced to its end; numbers have no gaps;
- * older segments are deleted oldest first. So only the last segment can have a torn write at its
- * end.
- *
- * <p>Used by one thread at a time.
+ * The write-ahead log: fixed-size segments, each starting with a {@link WalRecord.Head} so that older segments can be deleted. It is append-only; a suffix is replaced by appending the new entries after the old ones. <p>Invariants, also across a power loss: a segment gets its final name only once its header and the whole previous segment are synced; segment numbers have no gaps; segments are deleted oldest first. So only the last segment can end in a torn write. <p>Used by one thread at a time.
  */
 public final class Wal implements LogStore {
     /**
@@ -31,16 +22,17 @@ public final class Wal implements LogStore {
     public static final int SEGMENT_BYTES = 16 << 20;
 
     /**
-     * The most that the first segment has: a node that has just been founded writes little, and is
-     * to be ready soon, which zeros that are written, synced and read again do not help.
-     */
+ * Maximum size of the first segment. A new node writes little, and writing, syncing and reading a full segment of zeros would delay its startup.
+ */
     static final int FIRST_SEGMENT_BYTES = 1 << 20;
 
     private static final long NEWEST_BYTES = 4 << 20;
 
     private static final int BUFFER_BYTES = 1 << 20;
 
-    /** With this part of a segment written the next is prepared: it is likely to be needed. */
+    /**
+ * The next segment is preallocated once 1/N of the current one is written.
+ */
     private static final int STARTED = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(Wal.class);
@@ -66,19 +58,20 @@ public final class Wal implements LogStore {
         void created(String file) throws IOException;
     }
 
-    /** Opens a log as the other constructor does, by the strict rules; few entries are held. */
+    /**
+ * Opens a log with the strict rules, keeping few entries in memory.
+ */
     public Wal(LogDirectory directory, int segmentBytes) throws IOException {
         this(directory, segmentBytes, NEWEST_BYTES, WalRules.STRICT);
     }
 
     /**
-     * Opens a log, or makes an empty one.
-     *
-     * @param directory closed with the log, and when opening fails
-     * @param segmentBytes size of new segments; a larger record gets a larger one
-     * @param newestBytes of committed entries that are held in memory
-     * @throws WalCorruptedException when something promised is damaged; nothing was changed
-     */
+ * Opens a log, or creates an empty one.
+ * @param directory closed with the log, or if opening fails
+ * @param segmentBytes size of new segments; a larger record gets a larger one
+ * @param newestBytes the limit on committed entries kept in memory
+ * @throws WalCorruptedException if synced data is damaged; nothing was changed
+ */
     public Wal(LogDirectory directory, int segmentBytes, long newestBytes, WalRules rules)
             throws IOException {
         this.directory = directory;
@@ -119,16 +112,16 @@ public final class Wal implements LogStore {
         next.created(current.file());
     }
 
-    /** Whether a torn write was cut when the log was opened. */
+    /**
+ * Whether a torn write was truncated when the log was opened.
+ */
     public boolean cutTornTail() {
         return torn;
     }
 
     /**
-     * {@inheritDoc}
-     *
-     * <p>The hard state goes behind the entries: its commit index must not be found without them.
-     */
+ * {@inheritDoc} <p>The hard state is written last, so its commit index is never recovered without the entries.
+ */
     @Override
     public void append(@Nullable HardState newState, List<Entry> entries) throws IOException {
         guarded(
@@ -188,7 +181,7 @@ public final class Wal implements LogStore {
     private void add(Entry entry) throws IOException {
         if (entry.index() > last.index() + 1) {
             throw new IllegalArgumentException(
-                    "entry %d behind entry %d".formatted(entry.index(), last.index()));
+                    "entry %d leaves a gap after entry %d".formatted(entry.index(), last.index()));
         }
         add(new WalRecord.Logged(entry));
         last = new LogPosition(entry.index(), entry.term());
@@ -240,7 +233,9 @@ public final class Wal implements LogStore {
         return create(current, 0, new WalRecord.Head(true, last, hardState), size);
     }
 
-    /** Makes the log on disk what was understood of it; the first change since it was opened. */
+    /**
+ * Adopts the recovered log and repairs its files. This is the first write after opening.
+ */
     private RecordWriter take(Recovery.Found log) throws IOException {
         deleteLeftovers();
         for (var name : log.stale()) {
@@ -255,15 +250,14 @@ public final class Wal implements LogStore {
         highest = log.segments().getLast().highest();
         current = log.last().name();
         if (log.torn()) {
-            LOG.info("cut a torn write at the end of {}/{}", directory.name(), current.file());
+            LOG.info("truncated a torn write at the end of {}/{}", directory.name(), current.file());
         }
         return mend(log.last());
     }
 
     /**
-     * Writes the last segment once more from where it is not known to have been synced: what was
-     * read may so far be in memory only, even after a sync that failed.
-     */
+ * Rewrites the last segment from its last known synced offset: the data just read may exist only in the page cache, even after a failed sync.
+ */
     private RecordWriter mend(SegmentScan scan) throws IOException {
         var tail = scan.tail();
         var file = directory.open(current.file());
@@ -286,7 +280,9 @@ public final class Wal implements LogStore {
         }
     }
 
-    /** Each deletion lasts before the next is begun, so that no gap can be found after a crash. */
+    /**
+ * Syncs after each deletion, so that a crash cannot leave a gap.
+ */
     private void delete(SegmentName name) throws IOException {
         directory.delete(name.file());
         directory.sync();
@@ -294,7 +290,7 @@ public final class Wal implements LogStore {
 
     private void guarded(DiskAction action) throws IOException {
         if (failure != null) {
-            throw new IOException("the log is closed to everything since it failed", failure);
+            throw new IOException("the WAL is unusable after an earlier failure", failure);
         }
         try {
             action.run();

@@ -8,21 +8,23 @@ import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
-/** What the log's records say. The first of each segment is a {@link Head}, and no other is. */
+/**
+ * A WAL record. Each segment has exactly one {@link Head}, as its first record.
+ */
 sealed interface WalRecord {
     /**
-     * Carries over what would be lost with the segments before.
-     *
-     * @param fresh the log starts anew behind {@code previous}; older segments mean nothing any
-     *     more
-     * @param previous the last entry before this segment
-     */
+ * The segment header, which repeats the state needed from earlier segments.
+ * @param fresh whether the log restarts after {@code previous}, making older segments obsolete
+ * @param previous the last entry before this segment
+ */
     record Head(boolean fresh, LogPosition previous, HardState hardState) implements WalRecord {}
 
     /** A new hard state. */
     record State(HardState hardState) implements WalRecord {}
 
-    /** An entry; one at or before the last replaces it and all behind it. */
+    /**
+ * A log entry, which replaces any existing suffix from its index.
+ */
     record Logged(Entry entry) implements WalRecord {}
 
     int HEAD = 1;
@@ -62,7 +64,9 @@ sealed interface WalRecord {
         }
     }
 
-    /** Reads a payload whose checksum was right; anything odd in it is a bug or another version. */
+    /**
+ * Decodes a payload with a valid checksum; a malformed one means a bug or another version.
+ */
     static WalRecord read(int type, ByteBuffer in) {
         return switch (type) {
             case HEAD -> head(in);

@@ -1,19 +1,21 @@
 package turtlelab.node.consensus.log;
 
 /**
- * What is believed when a log is read, one method each, so that each can be broken by itself: the
- * simulator's tests subclass this to prove that they would notice. Production always runs {@link
- * #STRICT}.
+ * The validation rules of WAL recovery, one per method, so that the simulator's mutation tests can override each one. Production always uses {@link #STRICT}.
  */
 public class WalRules {
     public static final WalRules STRICT = new WalRules();
 
-    /** A payload counts only when its checksum is right. */
+    /**
+ * A payload is accepted only if its checksum is valid.
+ */
     public boolean believes(boolean checksumRight) {
         return checksumRight;
     }
 
-    /** Damage that is no torn write is refused, never cut: what it held was promised. */
+    /**
+ * Damage other than a torn write is rejected, never truncated: the data was acknowledged.
+ */
     public boolean refuses(String damage) {
         return true;
     }

@@ -1,4 +1,6 @@
-/** The write-ahead log: what a node may never forget, in checksummed segments on disk. */
+/**
+ * The write-ahead log: Raft's hard state and entries in checksummed segments on disk.
+ */
 @NullMarked
 package turtlelab.node.consensus.log;
 

@@ -4,13 +4,17 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.Role;
 
-/** What a node does in one role. A new object for each stay in the role. */
+/**
+ * A handler for the events of one Raft role. Each role change creates a new instance.
+ */
 interface Behaviour {
     Role role();
 
     void tick();
 
-    /** Which tick from now is the first that may do more than count; 1 is the next. */
+    /**
+ * Ticks until the first one that may do more than advance a counter; 1 is the next tick.
+ */
     default int ticksToDuty() {
         return 1;
     }
@@ -24,36 +28,52 @@ interface Behaviour {
 
     void readAsked(long id);
 
-    /** More of the log is on this disk. */
+    /**
+ * Called when more of the log is durable locally.
+ */
     default void persisted() {}
 
-    /** More of the log is applied, maybe with another membership. */
+    /**
+ * Called when more of the log is applied, possibly changing the membership.
+ */
     default void applied() {}
 
     default void snapshotInstalled(long index) {}
 
     default void unreachable(MemberId peer) {}
 
-    /** The last word before a {@link Ready} is taken: sends what has gathered. */
+    /**
+ * Sends batched messages, just before a {@link Ready} is taken.
+ */
     default void flush() {}
 
-    /** The role ends: refuses what still waits here. */
+    /**
+ * Called when the role ends; rejects pending requests.
+ */
     default void leave() {}
 
-    /** The ways from one role to another. */
+    /**
+ * The role transitions.
+ */
     interface Transitions {
-        /** Follows in a term, at least the current one; {@code leader} may be none. */
+        /**
+ * Becomes a follower in the current or a later term; {@code leader} may be none.
+ */
         void follow(long term, MemberId leader);
 
         /**
-         * Asks for an election: first whether it could be won, or at once when the leader wants it.
-         */
+ * Starts a pre-vote, or for a leadership transfer starts the election directly.
+ */
         void campaign(boolean transfer);
 
-        /** The pre-vote is won: raises the term and asks for votes. */
+        /**
+ * Increments the term and requests votes, after winning the pre-vote.
+ */
         void stand(boolean transfer);
 
-        /** The election is won. */
+        /**
+ * Becomes the leader, after winning the election.
+ */
         void lead();
     }
 }

@@ -11,8 +11,7 @@ import turtlelab.node.consensus.raft.Behaviour.Transitions;
 import turtlelab.node.consensus.raft.tally.Quorum;
 
 /**
- * Asks for votes: first whether it would get them (thesis 9.6), then in earnest (3.4). The election
- * begins when this node's own vote is on disk: only then do its requests leave, and does it count.
+ * The candidate role: a pre-vote (thesis 9.6), then the election (3.4). Vote requests are sent, and this node's own vote counts, only once that vote is on disk.
  */
 final class Candidate implements Behaviour {
     private final Core core;
@@ -25,7 +24,9 @@ final class Candidate implements Behaviour {
     private boolean begun;
     private Rank rank = Rank.ALONE;
 
-    /** Among the candidates of this term whose requests have come. */
+    /**
+ * This node's rank among the known candidates of this term.
+ */
     private enum Rank {
         ALONE,
         FIRST,
@@ -40,9 +41,9 @@ final class Candidate implements Behaviour {
     }
 
     /**
-     * @param before what this node was until now: a candidate's votes may come late, and count as
-     *     long as the term is the same
-     */
+ * 
+ * @param before the previous role: a candidate's late votes still count within the same term
+ */
     static Candidate asking(Core core, Transitions transitions, Behaviour before) {
         var asking = new Candidate(core, transitions, true, false);
         if (before instanceof Candidate candidate) {
@@ -55,7 +56,9 @@ final class Candidate implements Behaviour {
         return new Candidate(core, transitions, false, transfer);
     }
 
-    /** Sends the requests; a node alone has won as soon as its own vote counts. */
+    /**
+ * Sends the vote requests. A single voter wins as soon as its own vote counts.
+ */
     void begin() {
         for (var voter : core.voters()) {
             if (!voter.equals(core.self())) {
@@ -101,9 +104,8 @@ final class Candidate implements Behaviour {
     }
 
     /**
-     * Another one stands in this term, so the vote may be split. The one with the best log, else
-     * with the lowest ID, tries again soon. All others wait, or they would meet again.
-     */
+ * Handles a rival in this term, which may split the vote. The candidate with the best log, then the lowest ID, retries soon. The others wait, to avoid another split.
+ */
     void rivalledBy(Message.VoteRequest rival) {
         if (pre || rank == Rank.BEHIND) {
             return;
@@ -137,7 +139,7 @@ final class Candidate implements Behaviour {
     private void voted(Message.VoteAnswer answer) {
         if (!pre) {
             answered(answer.from(), answer.granted());
-            // Asking first does no harm to a rival who has won after all.
+            // A pre-vote does not disrupt a rival that has won after all.
             if (!answer.granted() && rank == Rank.FIRST && core.config.preVote()) {
                 core.timer.hurry();
             }

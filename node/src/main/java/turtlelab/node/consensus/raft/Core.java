@@ -14,7 +14,9 @@ import turtlelab.node.consensus.raft.log.LogWindow;
 import turtlelab.node.consensus.raft.log.Persisting;
 import turtlelab.node.consensus.raft.tally.ElectionTimer;
 
-/** What a node has in every role: term, vote, log, commit and applied index, membership. */
+/**
+ * The state shared by all Raft roles: term, vote, log, commit and applied index, membership.
+ */
 final class Core {
     final RaftConfig config;
     final RaftRules rules;
@@ -89,17 +91,23 @@ final class Core {
         return rules.remembered(new HardState(term, vote, commit));
     }
 
-    /** Whether this node would still know its term after a loss of power. */
+    /**
+ * Whether the current term is durable.
+ */
     boolean termIsOnDisk() {
         return disk.onDisk().term() == term;
     }
 
-    /** Whether this node would still know whom it has voted for after a loss of power. */
+    /**
+ * Whether the current vote is durable.
+ */
     boolean voteIsOnDisk() {
         return termIsOnDisk() && disk.onDisk().vote().equals(hardState().vote());
     }
 
-    /** A number that no earlier request of this member had, not even before a restart. */
+    /**
+ * Returns a request ID that is unique for this member, also across restarts.
+ */
     long nextRequest() {
         return ++lastRequest;
     }
@@ -152,7 +160,9 @@ final class Core {
         inForce(now);
     }
 
-    /** Takes over where a snapshot stands; the log is kept when it goes on from there. */
+    /**
+ * Advances to an installed snapshot. The log is kept if it matches the snapshot's position.
+ */
     void installed(SnapshotMark mark) {
         if (mark.index() > applied) {
             applied = mark.index();
@@ -168,7 +178,9 @@ final class Core {
         }
     }
 
-    /** Committed entries that are on this disk and whose turn it is to be applied. */
+    /**
+ * Returns the next committed, locally durable entries to apply.
+ */
     List<Entry> handOut() {
         long limit = applied + config.limits().unappliedEntries();
         long to = Math.min(Math.min(commit, disk.persisted()), limit);
@@ -181,14 +193,15 @@ final class Core {
     }
 
     /**
-     * Whether entries from the leader have to wait until some of those here are applied. They are
-     * dropped as if they were lost, so the leader sends them again.
-     */
+ * Whether the log window is full until more entries are applied. New entries are then dropped, and the leader resends them.
+ */
     boolean isFull() {
         return applied < commit && log.bytes() > config.limits().heldBytes();
     }
 
-    /** Forgets applied entries beyond what is kept for slow followers, {@code times} as much. */
+    /**
+ * Drops applied entries beyond {@code times} the amount retained for slow followers.
+ */
     void trim(int times) {
         var limits = config.limits();
         long upTo = Math.min(applied, log.lastIndex()) - (long) times * limits.retainedEntries();

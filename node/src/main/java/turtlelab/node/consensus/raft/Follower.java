@@ -7,7 +7,9 @@ import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.Role;
 import turtlelab.node.consensus.raft.Behaviour.Transitions;
 
-/** Takes the leader's log, forwards what only the leader can do, and waits for its silence. */
+/**
+ * The follower role: replicates the leader's log, forwards proposals and reads, and campaigns after an election timeout.
+ */
 final class Follower implements Behaviour {
     private final Core core;
     private final Transitions transitions;
@@ -22,7 +24,9 @@ final class Follower implements Behaviour {
         this.reads = new ForwardedReads(core);
     }
 
-    /** Another term or another leader. */
+    /**
+ * Called when the term or the leader changes.
+ */
     void leaderChanged(boolean newTerm) {
         if (newTerm) {
             acknowledge = -1;
@@ -133,7 +137,9 @@ final class Follower implements Behaviour {
         acknowledge = Math.max(acknowledge, index);
     }
 
-    /** The leader's connection broke: unless it is heard again, an election is near. */
+    /**
+ * A broken connection to the leader shortens the election timeout until its next message.
+ */
     @Override
     public void unreachable(MemberId peer) {
         if (peer.equals(core.leader())) {
@@ -183,7 +189,9 @@ final class Follower implements Behaviour {
         core.commitTo(Math.min(fresh.commit(), fresh.lastIndex()));
     }
 
-    /** What is committed here is in every leader's log: an old append is met from there on. */
+    /**
+ * Skips the entries of a stale append that are committed here, since every leader has them.
+ */
     private Message.Append behindCommit(Message.Append append) {
         long commit = core.commit();
         if (append.previous().index() >= commit) {

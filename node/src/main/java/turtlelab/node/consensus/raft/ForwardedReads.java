@@ -5,7 +5,9 @@ import java.util.List;
 import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.Refusal;
 
-/** A follower's reads on their way to the leader. Those that wait share the next request. */
+/**
+ * A follower's pending ReadIndex requests. Waiting reads share the next request to the leader.
+ */
 final class ForwardedReads {
     private final Core core;
     private final List<Long> waiting = new ArrayList<>();
@@ -54,7 +56,9 @@ final class ForwardedReads {
         }
     }
 
-    /** Another leader, or none. */
+    /**
+ * Called when the leader changes or is lost.
+ */
     void leaderChanged() {
         if (core.leader().isNone()) {
             asked.addAll(waiting);

@@ -8,9 +8,7 @@ import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.raft.tally.SeenRequests;
 
 /**
- * What followers hand to this node. The network may double it: only the first copy is looked at,
- * and it is refused only when this node is sure that it has not taken it, which after a restart it
- * is not for requests of the terms before.
+ * A handler for proposals forwarded by followers. It ignores duplicates, and rejects a proposal only if this node certainly never accepted it. That is unknown for terms from before a restart.
  */
 final class Forwards {
     private final Core core;
@@ -26,8 +24,9 @@ final class Forwards {
     record Request(MemberId from, long term, long id) {}
 
     /**
-     * @param attempt takes the request in and says why not; only a leader of the request's term may
-     */
+ * 
+ * @param attempt appends the proposal or returns the rejection; called only on the leader of the request's term
+ */
     void received(Request request, boolean leads, Supplier<Optional<Refusal>> attempt) {
         if (!seen.first(request.from(), request.id())) {
             return;

@@ -3,7 +3,9 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Refusal;
 
-/** A leadership transfer that was asked for here; lives on when this node stops leading. */
+/**
+ * A leadership transfer requested on this node. It outlives this node's leadership.
+ */
 final class Handover {
     private final Outbox out;
     private MemberId to = MemberId.NONE;

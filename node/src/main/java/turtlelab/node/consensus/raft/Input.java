@@ -8,7 +8,9 @@ import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.SnapshotMark;
 
-/** Everything that can happen to a {@link Raft}. Requests carry an id, which answers name. */
+/**
+ * An input event of {@link Raft}. Requests carry an ID that their results refer to.
+ */
 public sealed interface Input {
     Input TICK = new Tick();
 
@@ -32,7 +34,9 @@ public sealed interface Input {
     /** Entries up to the index are applied; the membership is the one in force after them. */
     record Applied(long upTo, Membership membership) implements Input {}
 
-    /** The state equals a leader's snapshot from here on, durably. */
+    /**
+ * A leader's snapshot has been durably installed.
+ */
     record SnapshotInstalled(SnapshotMark mark) implements Input {}
 
     /**
@@ -42,6 +46,8 @@ public sealed interface Input {
      */
     record SnapshotSent(MemberId to, long index) implements Input {}
 
-    /** The transport lost its connection to a member. A hint: nothing safe depends on it. */
+    /**
+ * The transport lost its connection to a member. Only a hint: safety does not depend on it.
+ */
     record PeerUnreachable(MemberId peer) implements Input {}
 }

@@ -17,7 +17,9 @@ import turtlelab.node.consensus.raft.tally.Progress;
 import turtlelab.node.consensus.raft.tally.ReadQueue;
 import turtlelab.node.consensus.wire.ChangeCodec;
 
-/** Orders proposals, replicates them, commits what a majority has, and confirms reads. */
+/**
+ * The leader role: orders and replicates proposals, commits them on a quorum, and confirms reads.
+ */
 final class Leader implements Behaviour {
     private final Core core;
     private final Transitions transitions;
@@ -42,7 +44,9 @@ final class Leader implements Behaviour {
         this.ticksToCheck = core.config.electionTicks();
     }
 
-    /** Counts what it took over and adds an entry of its own term (thesis 3.6.2). */
+    /**
+ * Accounts for inherited uncommitted entries and appends a no-op in its term (thesis 3.6.2).
+ */
     void begin() {
         pendingChange = core.log.lastIndex();
         for (long index = core.commit() + 1; index <= core.log.lastIndex(); index++) {
@@ -134,7 +138,9 @@ final class Leader implements Behaviour {
         ask(core.self(), id);
     }
 
-    /** Appends commands, or says why not. */
+    /**
+ * Appends commands, or returns why they are rejected.
+ */
     Optional<Refusal> propose(List<Bytes> commands) {
         if (handover.pending()) {
             return Optional.of(Refusal.NO_LEADER);
@@ -150,7 +156,9 @@ final class Leader implements Behaviour {
         return Optional.empty();
     }
 
-    /** Appends a membership change, or says why not. */
+    /**
+ * Appends a membership change, or returns why it is rejected.
+ */
     Optional<Refusal> change(MembershipChange change, Bytes context) {
         if (handover.pending()) {
             return Optional.of(Refusal.NO_LEADER);
@@ -163,7 +171,9 @@ final class Leader implements Behaviour {
         return Optional.empty();
     }
 
-    /** Begins to hand over, or says why not. */
+    /**
+ * Starts a leadership transfer, or returns why it is rejected.
+ */
     Optional<Refusal> transfer(long id, MemberId to) {
         var progress = replication.of(to);
         if (handover.pending()) {
@@ -205,7 +215,9 @@ final class Leader implements Behaviour {
         }
     }
 
-    /** A snapshot reached a member, or did not: entries are tried again from where it may stand. */
+    /**
+ * Resumes probing a follower after a snapshot transfer has succeeded or failed.
+ */
     void snapshotSent(Input.SnapshotSent sent) {
         var progress = replication.of(sent.to());
         if (progress != null && progress.state() == Progress.State.SNAPSHOT) {

@@ -11,7 +11,9 @@ import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
-/** Collects what the next {@link Ready} will say. */
+/**
+ * A collector for the contents of the next {@link Ready}.
+ */
 final class Outbox {
     private final RaftRules rules;
     private final BooleanSupplier termOnDisk;
@@ -62,7 +64,9 @@ final class Outbox {
         removed = true;
     }
 
-    /** Everything collected; the outbox is empty afterwards. */
+    /**
+ * Returns everything collected, and resets this builder.
+ */
     Ready take(List<DiskTask> disk, List<Entry> committed, @Nullable RoleChange roleChange) {
         var ready =
                 new Ready(

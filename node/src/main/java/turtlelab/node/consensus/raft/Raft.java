@@ -16,13 +16,7 @@ import turtlelab.node.consensus.raft.tally.Glimpse;
 import turtlelab.node.consensus.raft.tally.Progress;
 
 /**
- * Raft as a pure state machine: {@link #step} takes what happened, {@link #ready} tells what is to
- * be done. No clock, thread, disk, network or chance in here; the same inputs give the same
- * outputs. Several inputs may be stepped before one ready is taken: that is how work is batched.
- * Used by one thread.
- *
- * <p>The three roles are {@link Follower}, {@link Candidate} and {@link Leader}; what they share is
- * {@link Core}; the rules that keep it safe are {@link RaftRules}.
+ * A pure Raft state machine: {@link #step} takes an input and {@link #ready} returns the resulting work. It is deterministic, with no clock, thread, disk, network or randomness of its own. Stepping several inputs before taking a ready batches their work. Used by one thread. <p>The roles are {@link Follower}, {@link Candidate} and {@link Leader}. They share {@link Core}; the safety rules are in {@link RaftRules}.
  */
 public final class Raft {
     private final Core core;
@@ -46,7 +40,9 @@ public final class Raft {
         hurryFirstElection();
     }
 
-    /** Changes this node's own state, and nothing else. */
+    /**
+ * Applies an input to the in-memory state, without other side effects.
+ */
     public void step(Input input) {
         switch (input) {
             case Input.Tick _ -> {
@@ -84,7 +80,9 @@ public final class Raft {
         }
     }
 
-    /** What is to be done now; the next call does not repeat it. */
+    /**
+ * Returns the pending work; each item is returned only once.
+ */
     public Ready ready() {
         role.flush();
         var disk = core.disk.take(core.log, core.hardState());
@@ -96,7 +94,9 @@ public final class Raft {
         return core.out.take(disk, committed, change);
     }
 
-    /** Which tick from now is the first that may do more than count; 1 is the next. */
+    /**
+ * Ticks until the first one that may do more than advance a counter; 1 is the next tick.
+ */
     public int ticksToDuty() {
         return leads() && handover.pending() ? 1 : role.ticksToDuty();
     }
@@ -122,7 +122,9 @@ public final class Raft {
                 Map.copyOf(progress));
     }
 
-    /** How it stands, with at most so many entries; changes nothing. */
+    /**
+ * Returns a read-only view of the state with at most this many log entries.
+ */
     public Glimpse glimpse(int entries) {
         long last = core.log.lastIndex();
         long first = Math.max(core.log.start().index(), last - entries) + 1;
@@ -143,7 +145,9 @@ public final class Raft {
         return core.log;
     }
 
-    /** The hard state as of now, to be saved once more at an orderly end. */
+    /**
+ * The current hard state, which is saved again on graceful shutdown.
+ */
     public HardState hardState() {
         return core.hardState();
     }
@@ -242,8 +246,8 @@ public final class Raft {
     }
 
     /**
-     * Who was removed learns it when it asks for something; the leader itself finishes its removal.
-     */
+ * Whether to notify the sender of its removal. A leader may finish its own removal.
+ */
     private boolean fromRemoved(Message message) {
         return core.membership().removed().contains(message.from())
                 && !(speaksAsLeader(message) && message.term() >= core.term())
@@ -251,8 +255,8 @@ public final class Raft {
     }
 
     /**
-     * Whether an election is none of this node's business, for it hears its leader (thesis 4.2.3).
-     */
+ * Whether to ignore a vote request while the leader is active (thesis 4.2.3), or a rejected leader.
+ */
     private boolean ignored(Message message) {
         return switch (message) {
             case Message.PreVoteRequest request ->
@@ -264,9 +268,8 @@ public final class Raft {
     }
 
     /**
-     * A higher term ends whatever this node was, unless it is only a term somebody might campaign
-     * in.
-     */
+ * Steps down for a higher term, unless that is only the prospective term of a pre-vote.
+ */
     private void enter(Message message) {
         boolean hypothetical =
                 message instanceof Message.PreVoteRequest
@@ -296,7 +299,9 @@ public final class Raft {
         }
     }
 
-    /** An old leader must learn that its time is over, an old candidate too (rule 6). */
+    /**
+ * Sends the current term to a stale leader or pre-candidate (rule 6).
+ */
     private void answerOld(Message message) {
         if (speaksAsLeader(message)) {
             core.out.send(new Message.HeartbeatAnswer(core.self(), message.from(), core.term(), 0));
@@ -313,7 +318,9 @@ public final class Raft {
                 || message instanceof Message.SnapshotChunk;
     }
 
-    /** At the start no leader was heard, so there is less to wait for; alone there is nothing. */
+    /**
+ * Shortens the first timeout, as no leader is known yet. A single voter does not wait.
+ */
     private void hurryFirstElection() {
         core.timer.hurry();
         role.applied();

@@ -3,12 +3,10 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.MemberId;
 
 /**
- * How one node runs. A tick is a tenth of the heartbeat interval, so that random timeouts are
- * finely spread.
- *
- * @param electionTicks the least election timeout; each one is drawn from here to twice as long
- * @param preVote ask before raising the term (thesis 9.6)
- * @param checkQuorum a leader that hears from no quorum for an election timeout steps down
+ * The Raft settings of a node. A tick is a tenth of the heartbeat interval, so that random timeouts are finely spread.
+ * @param electionTicks the minimum election timeout; each timeout is random, up to twice this
+ * @param preVote whether to run a pre-vote before incrementing the term (thesis 9.6)
+ * @param checkQuorum whether a leader steps down after an election timeout without a quorum
  */
 public record RaftConfig(
         MemberId self,

@@ -3,18 +3,18 @@ package turtlelab.node.consensus.raft;
 import turtlelab.node.base.Heap;
 
 /**
- * Bounds of the core's memory and traffic. What they say in bytes follows the heap; up to 512 MB
+ * Bounds of the core's memory and traffic. Byte limits scale with the heap; up to 512 MB
  * these are its parts, and with more they stay as they are:
  *
  * <pre>
  *  1/8   entries that are not committed; a leader's bound is also what followers have to hold
  *  1/16  applied entries for slow followers, four times as much while a snapshot is sent
- *  1/8   messages that wait, 1/16 requests that wait (consensus.threads.Inbox)
- *  1/32  on its way to each follower
+ *  1/8   queued messages, 1/16 queued requests (EngineInbox)
+ *  1/32  in flight to each follower
  * </pre>
  *
  * @param appendBytes entries in one append; a single larger entry still travels, alone
- * @param inFlightAppends appends that one follower has not yet answered
+ * @param inFlightAppends appends that one follower has not yet acknowledged
  * @param inFlightBytes and their bytes
  * @param uncommittedBytes beyond it a leader refuses proposals
  * @param unappliedEntries committed entries that wait for the apply thread; beyond it a leader
@@ -44,13 +44,15 @@ public record RaftLimits(
     }
 
     /**
-     * Bytes of all entries held, beyond which a follower takes no more while it has some to apply.
-     */
+ * The log window size above which a follower accepts no entries until it has applied some.
+ */
     long heldBytes() {
         return retainedBytes + 2L * uncommittedBytes;
     }
 
-    /** The same bounds with another number of applied entries kept, as tests of snapshots want. */
+    /**
+ * Returns these limits with a different number of retained entries, for snapshot tests.
+ */
     public RaftLimits retaining(int entries) {
         return new RaftLimits(
                 appendBytes,

@@ -12,17 +12,14 @@ import turtlelab.node.consensus.SnapshotMark;
 import turtlelab.node.consensus.raft.log.LogWindow;
 
 /**
- * The safety rules of Raft, one method each, so that they can be read in one place and broken one
- * at a time: the simulator's tests subclass this to prove that they would notice. Production always
- * runs {@link #STRICT}. Section numbers are those of Ongaro's thesis.
+ * The safety rules of Raft, one per method, so that they are in one place and the simulator's mutation tests can override each one. Production always uses {@link #STRICT}. Section numbers refer to Ongaro's thesis.
  */
 public class RaftRules {
     public static final RaftRules STRICT = new RaftRules();
 
     /**
-     * Whether a message promises something that must be on disk first (3.8). Whatever is said in a
-     * term promises that this node has reached it.
-     */
+ * Whether a message must wait until state is on disk (3.8). Every message implies that its sender has durably reached its term.
+ */
     public boolean promises(Message message, boolean termOnDisk) {
         return !termOnDisk
                 || message instanceof Message.VoteRequest
@@ -35,7 +32,9 @@ public class RaftRules {
         return onDisk;
     }
 
-    /** What of the hard state goes to disk: all of it. */
+    /**
+ * The part of the hard state that is persisted: all of it.
+ */
     public HardState remembered(HardState state) {
         return state;
     }
@@ -50,12 +49,16 @@ public class RaftRules {
         return entryTerm == currentTerm;
     }
 
-    /** No read point before an entry of the leader's own term is committed (6.4). */
+    /**
+ * No ReadIndex is served before an entry of the leader's own term is committed (6.4).
+ */
     public boolean mayRead(long commitTerm, long currentTerm) {
         return commitTerm == currentTerm;
     }
 
-    /** A read point needs a round of heartbeats that a quorum answered after the request (6.4). */
+    /**
+ * A ReadIndex needs a quorum to acknowledge a heartbeat sent after the request (6.4).
+ */
     public boolean readConfirmed(boolean quorumAnswered) {
         return quorumAnswered;
     }
@@ -72,31 +75,36 @@ public class RaftRules {
     }
 
     /**
-     * Who heard from a leader within the least election timeout takes no part in another's (4.2.3).
-     */
+ * A node that heard from a leader within the minimum election timeout does not vote (4.2.3).
+ */
     public boolean sticksToLeader(boolean leaderKnown, int ticksSinceHeard, int electionTicks) {
         return leaderKnown && ticksSinceHeard < electionTicks;
     }
 
-    /** A leader that no quorum answers steps down (6.2). */
+    /**
+ * A leader without an active quorum steps down (6.2).
+ */
     public boolean mayStayLeader(boolean quorumActive) {
         return quorumActive;
     }
 
-    /** Every campaign has a term of its own, one asked for by a leader too (3.10). */
+    /**
+ * Every election starts a new term, also in a leadership transfer (3.10).
+ */
     public long campaignTerm(long currentTerm, boolean transfer) {
         return currentTerm + 1;
     }
 
-    /** Entries are taken only behind a matching one (3.5). */
+    /**
+ * Entries are accepted only after a matching entry (3.5).
+ */
     public boolean previousMatches(LogWindow log, LogPosition previous) {
         return log.matches(previous);
     }
 
     /**
-     * The first entry of the append that the log lacks or has otherwise; 0 when there is none
-     * (3.5).
-     */
+ * The index of the append's first missing or conflicting entry; 0 if there is none (3.5).
+ */
     public long firstNew(LogWindow log, Append append) {
         for (var entry : append.entries()) {
             if (!log.matches(entry.position())) {
@@ -114,7 +122,9 @@ public class RaftRules {
         }
     }
 
-    /** A heartbeat tells a follower no more than is known to match in its log (3.5). */
+    /**
+ * A heartbeat's commit index never exceeds the follower's match index (3.5).
+ */
     public long heartbeatCommit(long commit, long match) {
         return Math.min(commit, match);
     }
@@ -125,12 +135,9 @@ public class RaftRules {
     }
 
     /**
-     * What a node that starts knows to be committed. Of several changes in its log all but the last
-     * are, for a leader adds none before the last is applied (4.1); the index that was written
-     * behind them may have been lost with the power.
-     *
-     * @param written the commit index that was found on disk
-     */
+ * The commit index at startup. All membership changes in the log but the last are committed, because a leader appends one only after applying the previous one (4.1). The commit index written after them may have been lost in a power loss.
+ * @param written the commit index on disk
+ */
     public long committedAtStart(LogWindow log, long written) {
         boolean later = false;
         for (long index = log.lastIndex(); index > written; index--) {
@@ -143,12 +150,16 @@ public class RaftRules {
         return written;
     }
 
-    /** A change is in force when it is applied, not when it is appended. */
+    /**
+ * A membership change takes effect when it is applied, not when it is appended.
+ */
     public Membership onAppend(Membership inForce, Entry change) {
         return inForce;
     }
 
-    /** A snapshot older than the commit index is not taken. */
+    /**
+ * A snapshot at or below the commit index is rejected.
+ */
     public boolean wantsSnapshot(SnapshotMark mark, long commit) {
         return mark.index() > commit;
     }

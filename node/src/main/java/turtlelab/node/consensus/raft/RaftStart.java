@@ -7,9 +7,7 @@ import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 
 /**
- * What a node remembers when it starts, all of it on disk and consistent: the applied position lies
- * in the log or at its start.
- *
+ * The durable state that a node starts from. The applied position is within the log or at its start.
  * @param start position before the first entry
  */
 public record RaftStart(

@@ -10,15 +10,11 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
 /**
- * What is to be done after some inputs, in this order: hand the disk tasks to the log thread; send
- * {@code atOnce}; keep {@code afterPersist} until every disk task handed out so far is synced; hand
- * {@code committed} to the apply thread; give the answers.
- *
+ * The work that results from a batch of inputs, in this order: submit the disk tasks to the log thread; send {@code immediate}; hold {@code afterPersist} until every disk task so far is synced; submit {@code committed} to the apply thread; complete the requests.
  * @param roleChange null when nothing changed
  * @param snapshotTraffic snapshot messages of the current term for the engine
- * @param snapshotsWanted followers that need a snapshot; each is answered by a {@link
- *     Input.SnapshotSent}
- * @param removed another member says that this one was removed
+ * @param snapshotsWanted followers that need a snapshot; each must lead to a {@link Input.SnapshotSent}
+ * @param removed whether another member reported that this one was removed
  * @param inconsistency how a peer's message broke Raft's invariants; null when none did
  */
 public record Ready(
@@ -34,11 +30,10 @@ public record Ready(
         @Nullable String inconsistency) {
 
     /**
-     * Answers to requests that were made by {@link Input}s with an id.
-     *
-     * @param reads confirmed read points
-     * @param transferred ids of transfers that succeeded
-     */
+ * The results of {@link Input} requests, by ID.
+ * @param reads confirmed read indexes
+ * @param transferred IDs of transfers that succeeded
+ */
     public record Answers(List<ReadPoint> reads, List<Refused> refused, List<Long> transferred) {
         public static final Answers NONE = new Answers(List.of(), List.of(), List.of());
     }

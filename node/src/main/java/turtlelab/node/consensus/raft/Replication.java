@@ -12,7 +12,9 @@ import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.raft.tally.Progress;
 import turtlelab.node.consensus.raft.tally.Quorum;
 
-/** A leader's traffic towards the others: who has what, and what to send next. */
+/**
+ * The leader's replicator, which tracks each peer's progress and decides what to send next.
+ */
 final class Replication {
     private final Core core;
     private final Map<MemberId, Progress> peers = new TreeMap<>();
@@ -31,7 +33,9 @@ final class Replication {
         return peers.get(peer);
     }
 
-    /** Follows the membership; a newcomer counts as heard, so that it gets its chance. */
+    /**
+ * Matches the tracked peers to the membership. A newly added member starts as active.
+ */
     void syncMembers(boolean heard) {
         var members = core.membership().members().keySet();
         peers.keySet().retainAll(members);
@@ -63,7 +67,9 @@ final class Replication {
         return majority(Progress::active);
     }
 
-    /** Whether a majority answered this heartbeat round or a later one. */
+    /**
+ * Whether a quorum acknowledged this heartbeat round or a later one.
+ */
     boolean quorumAnswered(long since) {
         return majority(progress -> progress.lastRound() >= since);
     }
@@ -75,7 +81,9 @@ final class Replication {
         return round;
     }
 
-    /** A heartbeat interval is over: repeats what may have been lost. */
+    /**
+ * Called every heartbeat interval; retries appends that may have been lost.
+ */
     void tick() {
         for (var peer : peers.entrySet()) {
             var progress = peer.getValue();
@@ -146,7 +154,9 @@ final class Replication {
         return true;
     }
 
-    /** A member that was not heard lately gets one entry at a time: it would probably be lost. */
+    /**
+ * An inactive member gets one entry at a time, since the append will probably be lost.
+ */
     private List<Entry> entriesFrom(Progress progress) {
         int bytes = progress.active() ? core.config.limits().appendBytes() : 0;
         return core.log.slice(progress.next(), core.log.lastIndex(), bytes);
@@ -161,9 +171,8 @@ final class Replication {
     }
 
     /**
-     * Asks how far the member got; when the log no longer reaches back to there, begins anew, which
-     * ends in a snapshot. Its window may be full of appends that were all lost.
-     */
+ * Sends an empty append to learn the member's progress, since all in-flight appends may be lost. If the log was truncated past that point, probes again, which leads to a snapshot.
+ */
     private void repeat(MemberId peer, Progress progress) {
         long previous = progress.next() - 1;
         if (core.log.term(previous) >= 0) {

@@ -7,8 +7,7 @@ import turtlelab.node.consensus.Message.VoteAnswer;
 import turtlelab.node.consensus.Message.VoteRequest;
 
 /**
- * How a node answers candidates, in whatever role it is. Anyone asked answers, also a learner: it
- * may have been promoted without knowing yet. Who counts is the candidate's business.
+ * A handler for vote and pre-vote requests in any role. A learner also responds, since it may have been promoted without knowing yet; the candidate decides whose votes count.
  */
 final class Voting {
     private final Core core;
@@ -31,7 +30,9 @@ final class Voting {
         core.out.send(new PreVoteAnswer(core.self(), request.from(), term, granted));
     }
 
-    /** The request is of the current term. */
+    /**
+ * Handles a vote request of the current term.
+ */
     void asked(VoteRequest request) {
         boolean granted =
                 free(request.from()) && core.rules.upToDate(request.last(), core.log.last());

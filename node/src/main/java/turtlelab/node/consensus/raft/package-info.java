@@ -1,4 +1,6 @@
-/** The pure core of Raft: inputs in, decisions out; no clock, thread, disk, network or chance. */
+/**
+ * The deterministic Raft core: inputs in, decisions out, with no clock, thread or I/O.
+ */
 @NullMarked
 package turtlelab.node.consensus.raft;
 

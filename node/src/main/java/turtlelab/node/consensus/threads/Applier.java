@@ -10,13 +10,7 @@ import turtlelab.node.consensus.engine.ApplyWork;
 import turtlelab.node.consensus.engine.Event;
 
 /**
- * The way to the state machine. Under load that is the thread {@code apply}, which takes what is
- * committed in batches. When one entry that surely is quickly applied is all there is to do, the
- * thread {@code raft} does it itself: waking another thread and being told by it that it is done
- * takes longer than a put. What came before is done first, on whichever thread.
- *
- * <p>Everything but {@link #stop} belongs to the thread {@code raft}: it alone knows that nobody
- * applies when the lane is idle.
+ * A dispatcher of committed entries to the state machine. Under load the {@code apply} thread applies them in batches. If the only work is one entry known to be fast, the {@code raft} thread applies it inline, because the hand-off costs more than a put. Order is preserved across both threads. <p>All methods but {@link #stop} are confined to the {@code raft} thread: only it can rely on the executor staying idle.
  */
 final class Applier {
     private static final long QUICK_NANOS = LogWriter.QUICK_NANOS;
@@ -31,9 +25,10 @@ final class Applier {
     private volatile long lastNanos = Long.MAX_VALUE;
 
     /**
-     * @param done gets what was applied, on either thread
-     * @param failed gets what the lane failed with
-     */
+ * 
+ * @param done receives apply results, on either thread
+ * @param failed receives the executor's failure
+ */
     Applier(
             ApplyWork work,
             StateMachine machine,
@@ -52,17 +47,17 @@ final class Applier {
         lane.start();
     }
 
-    /** Takes work in; nothing happens to it before {@link #dispatch}. */
+    /**
+ * Queues a task until {@link #dispatch}.
+ */
     void accept(ApplyWork.Task task) {
         gathered.add(task);
     }
 
     /**
-     * Sees to what was taken in: here and now, or on the lane. A caller that has something else to
-     * do gets one turn to do it, for often that is no more than to acknowledge a write.
-     *
-     * @param quiet whether the caller has nothing else to do
-     */
+ * Runs the queued tasks inline or on the executor. A busy caller first gets one loop iteration for its other work, which is often just acknowledging a write.
+ * @param quiet whether the caller has nothing else to do
+ */
     void dispatch(boolean quiet) {
         if (gathered.isEmpty()) {
             return;
@@ -81,7 +76,9 @@ final class Applier {
         held = false;
     }
 
-    /** Ends after the work that was submitted; false when that took longer than the limit. */
+    /**
+ * Stops after the submitted work; false on timeout.
+ */
     boolean stop(long millis) throws InterruptedException {
         return lane.stop(millis);
     }

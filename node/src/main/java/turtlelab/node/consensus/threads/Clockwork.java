@@ -5,8 +5,7 @@ import java.util.random.RandomGenerator;
 import turtlelab.node.base.Time;
 
 /**
- * What moves an engine.
- *
+ * The engine's sources of time and randomness.
  * @param tick a tenth of the heartbeat interval
  * @param random seeded differently at each start of a node
  */

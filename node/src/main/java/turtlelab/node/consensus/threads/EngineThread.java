@@ -1,13 +1,16 @@
 package turtlelab.node.consensus.threads;
 
 /**
- * The thread on which an engine decides. It may do more than that: sockets of the other members can
- * be served by the very same thread, so that a message needs no hand-off on its way in or out.
+ * The thread that runs the Raft engine. It may also serve the peer sockets, so that messages need no hand-off between threads.
  */
 public interface EngineThread extends Rest {
-    /** Has the thread do this, once; returns at once. */
+    /**
+ * Runs the body once on the thread; returns immediately.
+ */
     void start(Runnable body);
 
-    /** Does whatever else waits to be done, without waiting. Of the body only. */
+    /**
+ * Does the thread's other pending work without blocking. Only the body may call it.
+ */
     void attend();
 }

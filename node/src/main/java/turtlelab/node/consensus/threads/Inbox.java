@@ -7,9 +7,7 @@ import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.engine.Event;
 
 /**
- * The engine thread's inbox, bounded by bytes: requests are turned away first, then messages; what
- * the engine's own threads report is always taken, for it is bounded by the work that was given to
- * them.
+ * The engine thread's event queue, bounded in bytes. Requests are rejected first, then peer messages. Events from the engine's own threads are always accepted, since the work submitted to them is bounded.
  */
 final class Inbox {
     private static final long REQUEST_BYTES = Heap.part(16, 16 << 20);
@@ -20,18 +18,23 @@ final class Inbox {
     private final AtomicLong bytes = new AtomicLong();
 
     /**
-     * @param rest how the engine's thread sleeps while nothing is in the inbox
-     */
+ * 
+ * @param rest how the engine thread waits while the inbox is empty
+ */
     Inbox(Rest rest) {
         queue = new WakingQueue<>(rest);
     }
 
-    /** Takes a caller's request; false when there are too many. */
+    /**
+ * Queues a request; false if the inbox is full.
+ */
     boolean offerRequest(Event event) {
         return offer(event, REQUEST_BYTES);
     }
 
-    /** Takes a message; false when it must be dropped. */
+    /**
+ * Queues a peer message; false if it must be dropped.
+ */
     boolean offerMessage(Event event) {
         return offer(event, MESSAGE_BYTES);
     }

@@ -5,9 +5,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 
 /**
- * A thread that does one kind of work in order, taking all that waits as one batch. Only the
- * engine's thread submits, and never waits here: what may be under way is bounded by its own limits
- * ({@link turtlelab.node.consensus.raft.RaftLimits}).
+ * A single-threaded executor that processes all queued tasks in order as one batch. Only the engine thread submits, and it never blocks: {@link turtlelab.node.consensus.raft.RaftLimits} bounds the outstanding work.
  */
 final class Lane<T> implements AutoCloseable {
     private static final long IDLE_NANOS = 1_000_000_000;
@@ -22,9 +20,10 @@ final class Lane<T> implements AutoCloseable {
     private volatile boolean stopping;
 
     /**
-     * @param mostAtOnce tasks in one batch
-     * @param failed gets what the work threw; the lane has ended then
-     */
+ * 
+ * @param mostAtOnce the maximum number of tasks per batch
+ * @param failed receives the exception that terminated the executor
+ */
     Lane(String name, int mostAtOnce, Work<T> work, BiConsumer<String, Throwable> failed) {
         this.mostAtOnce = mostAtOnce;
         this.work = work;
@@ -32,7 +31,9 @@ final class Lane<T> implements AutoCloseable {
         this.thread = Thread.ofPlatform().name(name).daemon(true).unstarted(this::run);
     }
 
-    /** What is done with a batch. */
+    /**
+ * A handler for one batch.
+ */
     interface Work<T> {
         void run(List<T> batch) throws Exception;
     }
@@ -45,13 +46,17 @@ final class Lane<T> implements AutoCloseable {
         queue.add(task);
     }
 
-    /** Whether everything submitted is done, and stays so until the one who submits goes on. */
+    /**
+ * Whether all submitted work is done. Stays true until the next submit.
+ */
     boolean isIdle() {
         return queue.isEmpty()
-                && !working; // In this order: work is taken on before it is taken out.
+                && !working; // Order matters: working is set before the drain.
     }
 
-    /** Ends after the work that was submitted, or at the deadline. */
+    /**
+ * Stops after the submitted work; false on timeout.
+ */
     boolean stop(long millis) throws InterruptedException {
         stopping = true;
         queue.wake();

@@ -15,17 +15,12 @@ import turtlelab.node.consensus.engine.LogWork;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
 /**
- * The way to the log. Under load that is the thread {@code wal}: while it syncs one batch, the next
- * one gathers. When a single write is all there is to do, the thread {@code raft} does it itself,
- * because waking another thread and being woken by it takes about as long as a quick disk needs to
- * sync. A disk that was slow last time is always left to {@code wal}, so that heartbeats go out.
- *
- * <p>Everything but {@link #stop} belongs to the thread {@code raft}.
+ * A dispatcher of WAL writes. Under load the {@code wal} thread syncs one batch while the next accumulates. If the only work is a single write, the {@code raft} thread does it inline, because the hand-off costs about as much as a fast sync. After a slow sync, writes always go to {@code wal}, so that heartbeats are not delayed. <p>All methods but {@link #stop} are confined to the {@code raft} thread.
  */
 final class LogWriter {
     /**
-     * A hundredth of etcd's heartbeat interval: nobody notices a raft thread that waits so long.
-     */
+ * The limit for inline work on the raft thread: a hundredth of etcd's heartbeat interval.
+ */
     static final long QUICK_NANOS = 1_000_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
@@ -41,9 +36,10 @@ final class LogWriter {
     private volatile long lastNanos = Long.MAX_VALUE;
 
     /**
-     * @param done gets what the log has done, on either thread
-     * @param failed gets what the lane failed with
-     */
+ * 
+ * @param done receives completion events, on either thread
+ * @param failed receives the executor's failure
+ */
     LogWriter(
             LogWork work,
             Time time,
@@ -60,17 +56,18 @@ final class LogWriter {
         lane.start();
     }
 
-    /** Takes work in; nothing happens to it before {@link #dispatch}. */
+    /**
+ * Queues a task until {@link #dispatch}.
+ */
     void accept(LogWork.Task task) {
         gathered.add(task);
     }
 
     /**
-     * Sees to what was taken in: here and now, or on the lane.
-     *
-     * @param quiet whether the caller has nothing else to do
-     * @throws IOException when the log failed here; that is final
-     */
+ * Runs the queued tasks inline or on the executor.
+ * @param quiet whether the caller has nothing else to do
+ * @throws IOException if an inline write fails, which is fatal
+ */
     void dispatch(boolean quiet) throws IOException {
         if (gathered.isEmpty()) {
             return;
@@ -83,7 +80,9 @@ final class LogWriter {
         gathered.clear();
     }
 
-    /** Ends after the work that was submitted; false when that took longer than the limit. */
+    /**
+ * Stops after the submitted work; false on timeout.
+ */
     boolean stop(long millis) throws InterruptedException {
         return lane.stop(millis);
     }

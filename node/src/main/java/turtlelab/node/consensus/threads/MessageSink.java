@@ -3,11 +3,17 @@ package turtlelab.node.consensus.threads;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Message;
 
-/** Where a transport delivers. Never blocks and never throws; what does not fit is dropped. */
+/**
+ * A receiver of messages from the transport. Never blocks or throws; drops messages when full.
+ */
 public interface MessageSink {
-    /** A message from a member of this cluster to this member, checked so by the transport. */
+    /**
+ * Delivers a message whose cluster, sender and recipient the transport has validated.
+ */
     void received(Message message);
 
-    /** The connection to a member broke or cannot be made. A hint, given as often as it is true. */
+    /**
+ * Hints that the connection to a member broke or cannot be made. May be repeated.
+ */
     void unreachable(MemberId member);
 }

@@ -4,14 +4,15 @@ import java.time.Duration;
 import turtlelab.node.base.Time;
 
 /**
- * Tells the engine's thread when ticks are due. Most ticks only count, so the thread may sleep
- * through them and make up for them when it wakes: waking is most of what an idle node costs.
+ * A tick schedule for the engine thread. Most ticks only advance a counter, so the thread may sleep through them and apply them on waking. Wakeups are most of an idle node's CPU cost.
  */
 final class Metronome {
     /** Longer than from one heartbeat to the next, so that a follower wakes for those alone. */
     static final int LONGEST_REST = 15;
 
-    /** A node that was paused makes up for no more than these, beside those it meant to miss. */
+    /**
+ * The most ticks applied after a pause, in addition to those skipped on purpose.
+ */
     static final int MOST_LATE = 10;
 
     private final Time time;
@@ -43,17 +44,17 @@ final class Metronome {
     }
 
     /**
-     * How long the thread may sleep, in nanoseconds of the machine. Slow time may be quick again at
-     * any moment, so it is looked at as often as ticks fall at full speed.
-     *
-     * @param ticks which tick from now has to come in time; 1 is the next
-     */
+ * Returns how long the thread may sleep, in real nanoseconds. Slow motion may end at any moment, so it is polled at the normal tick rate.
+ * @param ticks the first tick that must be on time; 1 is the next
+ */
     long rest(int ticks) {
         missed = Math.clamp(ticks, 1, LONGEST_REST) - 1;
         return time.isSlowed() ? step : next + missed * step - now();
     }
 
-    /** By the time of the cluster; negative when it is overdue. */
+    /**
+ * The time to the next tick on the cluster clock; negative if overdue.
+ */
     Duration toNextTick() {
         return Duration.ofNanos(next - now());
     }

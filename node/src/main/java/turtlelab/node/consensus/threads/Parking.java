@@ -3,7 +3,9 @@ package turtlelab.node.consensus.threads;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 
-/** Sleeps by parking, and does nothing else meanwhile. */
+/**
+ * A wait strategy that parks the thread.
+ */
 final class Parking implements Rest {
     private volatile @Nullable Thread sleeper;
 
@@ -12,7 +14,9 @@ final class Parking implements Rest {
         LockSupport.parkNanos(this, nanos);
     }
 
-    /** Says who is to be woken. To be called by the owner before it may be woken at all. */
+    /**
+ * Makes the current thread the one to wake. Call before any {@link #wake}.
+ */
     void own() {
         sleeper = Thread.currentThread();
     }

@@ -37,11 +37,7 @@ import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.tally.Glimpse;
 
 /**
- * Consensus with real threads around an {@link EngineLoop}: the {@link EngineThread} decides,
- * {@code wal} writes and syncs what gathered while the last sync ran (see {@link LogWriter}),
- * {@code apply} drives the state machine (see {@link Applier}), {@code snapshot} reads and writes
- * images. They meet in queues only. Whatever goes wrong in one of them ends the node through the
- * {@link FatalHandler}, and nothing is acknowledged after it.
+ * A {@link Consensus} that runs an {@link EngineLoop} on real threads: the {@link EngineThread} runs Raft, {@code wal} group-commits the log (see {@link LogWriter}), {@code apply} drives the state machine (see {@link Applier}), and {@code snapshot} reads and writes snapshots. They communicate only through queues. A failure on any of them stops the node through the {@link FatalHandler}, and nothing is acknowledged after it.
  */
 public final class RaftConsensus implements Consensus, MessageSink {
     private static final int BATCH = 2_048;
@@ -62,7 +58,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
     private volatile boolean left;
     private volatile Status status;
 
-    /** Whether the engine has gone on since {@link #status} was taken. Of the engine's thread. */
+    /**
+ * Whether the engine has advanced since {@link #status} was taken. Engine thread only.
+ */
     private boolean outdated;
 
     private RaftConsensus(EngineConfig config, Clockwork clockwork, Parts parts)
@@ -104,7 +102,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
         status = loop.status();
     }
 
-    /** What an engine works with; it owns none of it, and closes nothing. */
+    /**
+ * The engine's dependencies, which it neither owns nor closes.
+ */
     public record Parts(
             LogStore store,
             StateMachine machine,
@@ -113,17 +113,15 @@ public final class RaftConsensus implements Consensus, MessageSink {
             EngineThread thread) {}
 
     /**
-     * A glimpse, and how its ticks fall.
-     *
-     * @param toNextTick by the time of the cluster; negative when it is overdue
-     */
+ * A debug view with its tick timing.
+ * @param toNextTick on the cluster clock; negative if overdue
+ */
     public record Seen(Glimpse glimpse, Duration tick, Duration toNextTick) {}
 
     /**
-     * Brings log and state together; nothing runs before {@link #start}.
-     *
-     * @throws IllegalStateException when log and state do not fit each other
-     */
+ * Replays the log into the state; no thread runs before {@link #start}.
+ * @throws IllegalStateException if log and state are inconsistent
+ */
     public static RaftConsensus open(EngineConfig config, Clockwork clockwork, Parts parts)
             throws IOException {
         return new RaftConsensus(config, clockwork, parts);
@@ -168,7 +166,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
         return status;
     }
 
-    /** Looks at the engine between two events. One that is overloaded or stops does not answer. */
+    /**
+ * Inspects the engine between two events. Never completes if it is overloaded or stopping.
+ */
     public CompletableFuture<Seen> look(int entries) {
         var seen = new CompletableFuture<Seen>();
         inbox.offerMessage(new Event.Glance(() -> seen.complete(see(entries))));
@@ -189,7 +189,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
         inbox.offerMessage(new Event.Unreachable(member));
     }
 
-    /** Hands leadership over when this node has it, for at most so long, and closes. */
+    /**
+ * Transfers leadership if this node is the leader, waits up to the timeout, and closes.
+ */
     public void transferAndClose(Duration atMost) throws InterruptedException, IOException {
         var heir = heir();
         if (heir.isPresent()) {
@@ -198,13 +200,15 @@ public final class RaftConsensus implements Consensus, MessageSink {
             try {
                 moved.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException | ExecutionException _) {
-                // Leaving without an heir costs the others an election timeout, nothing else.
+                // A failed transfer only costs the other members an election timeout.
             }
         }
         close();
     }
 
-    /** Stops in order: what was taken in is still written and applied; whoever waits is told. */
+    /**
+ * Stops gracefully: accepted work is written and applied, and pending requests are failed.
+ */
     @Override
     public void close() throws IOException {
         stopping = true;
@@ -253,7 +257,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
         }
     }
 
-    /** The ticks that are due, then what has happened, and a rest when nothing has. */
+    /**
+ * Handles due ticks, then queued events, or sleeps if there are none.
+ */
     private void turn(List<Event> events) throws IOException {
         int ticks = metronome.due();
         for (int i = 0; i < ticks; i++) {
@@ -271,7 +277,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
         events.forEach(loop::handle);
         events.clear();
         outdated = true;
-        // In slow time the next tick is far; after a rest, it shall not have to be waited for.
+        // Do not wait for the next tick to publish in slow motion or after an idle sleep.
         if (flush() || ticks > 1 || clockwork.time().isSlowed()) {
             publish();
         }
@@ -283,9 +289,8 @@ public final class RaftConsensus implements Consensus, MessageSink {
     }
 
     /**
-     * Whether role, term or leader changed. The disk comes after the messages, so that they are on
-     * the way; the state comes last, since an acknowledgement may wait for the disk.
-     */
+ * Returns whether role, term or leader changed. Messages are sent first, to overlap with the disk write; entries are applied last, since an acknowledgement may be waiting for the disk.
+ */
     private boolean flush() throws IOException {
         boolean changed = loop.flush();
         parts.thread().attend();
@@ -294,7 +299,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
         return changed;
     }
 
-    /** Whoever is still at work when all else has been closed can only fail: that is no news. */
+    /**
+ * Reports the first failure. Failures of threads that outlive {@link #close} are ignored.
+ */
     private void fail(String thread, Throwable cause) {
         if (left) {
             return;
@@ -306,7 +313,9 @@ public final class RaftConsensus implements Consensus, MessageSink {
         }
     }
 
-    /** The active voter that is furthest, when this node leads. */
+    /**
+ * The active voter with the highest match index, if this node is the leader.
+ */
     private Optional<MemberId> heir() {
         var now = status;
         return now.progress().entrySet().stream()

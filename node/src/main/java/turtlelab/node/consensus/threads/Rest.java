@@ -1,8 +1,12 @@
 package turtlelab.node.consensus.threads;
 
-/** How a thread sleeps that others have to wake. */
+/**
+ * A strategy by which a thread sleeps until another wakes it.
+ */
 public interface Rest {
-    /** Sleeps until somebody wakes it, or the time is over; may end early. The owner only. */
+    /**
+ * Sleeps until woken or timed out; may return early. Owner thread only.
+ */
     void sleep(long nanos);
 
     /** Ends the sleep, or the next one if there is none now. Any other thread. */

@@ -5,8 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 
 /**
- * A queue from many threads to one, which is woken only when it sleeps: under load a hand-off costs
- * no system call. Unbounded in itself; its users bound what they add.
+ * A multi-producer, single-consumer queue that wakes the consumer only if it is asleep, so a hand-off under load costs no system call. Unbounded; callers limit what they add.
  */
 final class WakingQueue<T> {
     private final Queue<T> queue = new ConcurrentLinkedQueue<>();
@@ -44,8 +43,8 @@ final class WakingQueue<T> {
     }
 
     /**
-     * Sleeps until something is there, somebody wakes it, or the time is over. The consumer only.
-     */
+ * Sleeps until an item arrives, a wakeup or the timeout. Consumer thread only.
+ */
     void await(long nanos) {
         asleep = true;
         if (queue.isEmpty() && nanos > 0) {

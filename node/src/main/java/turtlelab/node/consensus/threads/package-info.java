@@ -1,4 +1,6 @@
-/** Consensus with real threads around the engine's loop. */
+/**
+ * The threads and queues that run the Raft engine in production.
+ */
 @NullMarked
 package turtlelab.node.consensus.threads;
 

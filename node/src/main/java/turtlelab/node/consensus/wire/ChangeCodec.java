@@ -5,7 +5,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
 
-/** The data of a membership entry: the change and its proposer's context. */
+/**
+ * A codec for the data of a membership entry: the change and its proposer's context.
+ */
 public final class ChangeCodec {
     private static final int ADD_VOTER = 1;
     private static final int ADD_LEARNER = 2;
@@ -15,7 +17,9 @@ public final class ChangeCodec {
 
     private ChangeCodec() {}
 
-    /** A change as it stands in the log. */
+    /**
+ * A decoded membership entry.
+ */
     public record Proposal(MembershipChange change, Bytes context) {}
 
     public static Bytes encode(MembershipChange change, Bytes context) {

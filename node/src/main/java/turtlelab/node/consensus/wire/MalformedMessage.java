@@ -1,6 +1,8 @@
 package turtlelab.node.consensus.wire;
 
-/** Bytes that are not a message of this protocol. Says what is wrong; the sender is cut off. */
+/**
+ * An exception for bytes that are not a valid peer message. The sender is disconnected.
+ */
 public final class MalformedMessage extends Exception {
     private static final long serialVersionUID = 1;
 

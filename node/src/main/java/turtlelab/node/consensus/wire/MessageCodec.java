@@ -4,9 +4,7 @@ import java.nio.ByteBuffer;
 import turtlelab.node.consensus.Message;
 
 /**
- * Messages as bytes. Decoding is total: whatever the bytes are, the outcome is a message or a
- * {@link MalformedMessage}, and memory is taken only for bytes that are really there. The frame
- * around a message (its length, its bound) is the transport's.
+ * A codec for Raft messages. Any input decodes to a message or throws {@link MalformedMessage}, and memory is allocated only for bytes that are present. Framing and size limits are left to the transport.
  */
 public final class MessageCodec {
     private MessageCodec() {}

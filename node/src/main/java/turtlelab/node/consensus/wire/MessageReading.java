@@ -15,14 +15,18 @@ import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.Refusal;
 import turtlelab.node.consensus.SnapshotMark;
 
-/** Reads what {@link MessageWriting} wrote. */
+/**
+ * A decoder for the message bodies that {@link MessageWriting} encodes.
+ */
 final class MessageReading {
     private static final int LEAST_ENTRY = Long.BYTES + Byte.BYTES + Integer.BYTES;
     private static final int LEAST_PEER = Long.BYTES + Byte.BYTES + Integer.BYTES;
 
     private MessageReading() {}
 
-    /** What every message begins with. */
+    /**
+ * The header of every message.
+ */
     record Header(MemberId from, MemberId to, long term) {}
 
     static Message body(MessageType type, Header header, WireReader in) throws MalformedMessage {

@@ -3,8 +3,7 @@ package turtlelab.node.consensus.wire;
 import turtlelab.node.consensus.Message;
 
 /**
- * The first byte of a message is the ordinal: append only, never reorder. The relay of labctl has a
- * word for each, in its {@code Head}.
+ * The type of a Raft message. The ordinal is its first byte on the wire: append only, never reorder. The relay of labctl keeps a matching list of names.
  */
 enum MessageType {
     PRE_VOTE_REQUEST,

@@ -6,7 +6,9 @@ import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Message;
 
-/** Writes what follows a message's header. */
+/**
+ * An encoder for message bodies.
+ */
 final class MessageWriting {
     private MessageWriting() {}
 

@@ -7,8 +7,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 
 /**
- * Reads what {@link WireWriter} wrote. Every read checks what is left first, so nothing is
- * allocated on the word of a length that the buffer cannot hold.
+ * A reader for the output of {@link WireWriter}. Every read checks the remaining bytes first, so a false length never causes an allocation.
  */
 final class WireReader {
     private final ByteBuffer in;

@@ -34,8 +34,10 @@ final class WireWriter {
         return this;
     }
 
-    /** One of a closed set, whose order is part of the wire form: constants are only ever added. */
-    @SuppressWarnings("EnumOrdinal") // the order is the wire form, as the line above says
+    /**
+ * Writes an enum's ordinal. The order is part of the wire format: only append constants.
+ */
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the wire format
     WireWriter oneOf(Enum<?> value) {
         return byteValue(value.ordinal());
     }

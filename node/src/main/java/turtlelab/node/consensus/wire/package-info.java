@@ -1,5 +1,5 @@
 /**
- * Bytes on the wire and in the log: messages, entries, membership changes. Total, bounded decoding.
+ * Bounds-checked codecs for Raft messages, entries and membership changes.
  */
 @NullMarked
 package turtlelab.node.consensus.wire;

@@ -18,7 +18,9 @@ import turtlelab.node.discovery.BootstrapFlags.InitialList;
 import turtlelab.node.discovery.Finding;
 import turtlelab.node.discovery.Identity;
 
-/** Asks the joiner how this node must start, and puts the answer into its flags. */
+/**
+ * A discovery that runs the {@link Joiner} and turns its result into bootstrap flags.
+ */
 public final class ElasticFounders {
     private static final Logger LOG = LoggerFactory.getLogger(ElasticFounders.class);
 
@@ -28,22 +30,25 @@ public final class ElasticFounders {
         this.finding = finding;
     }
 
-    /** What came of it. */
+    /**
+ * The result of a join attempt.
+ */
     public sealed interface Answer {
         /** Start with these flags. */
         record Start(BootstrapFlags flags) implements Answer {}
 
-        /** The cluster is still to be founded, by whatever way the members meet. */
+        /**
+ * No cluster exists yet; bootstrap one with the underlying discovery method.
+ */
         record Found() implements Answer {}
 
         record Refused(String reason) implements Answer {}
     }
 
     /**
-     * Joins.
-     *
-     * @param stored who this node is, if it has started before
-     */
+ * Tries to join.
+ * @param stored the identity from an earlier start, if any
+ */
     public Answer find(BootstrapFlags flags, Optional<Identity> stored)
             throws InterruptedException {
         var journal = new Journal();

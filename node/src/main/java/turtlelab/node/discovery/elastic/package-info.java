@@ -1,4 +1,6 @@
-/** Joining a running cluster in one go: an entry is made, the node starts, the vote follows. */
+/**
+ * Joining a running cluster in one step: member add, node start, then promotion to voter.
+ */
 @NullMarked
 package turtlelab.node.discovery.elastic;
 

@@ -16,8 +16,7 @@ import turtlelab.node.discovery.Finding;
 import turtlelab.node.discovery.Founders;
 
 /**
- * Takes the first members from SRV records. Where a number is expected, waits until DNS names as
- * many: a node that starts on half a list founds another cluster than the rest.
+ * A discovery of the initial members from SRV records. If a count is expected, it waits for that many: a node that starts from a partial list would bootstrap a different cluster.
  */
 public final class SrvFounders {
     private static final Logger LOG = LoggerFactory.getLogger(SrvFounders.class);
@@ -33,18 +32,21 @@ public final class SrvFounders {
         this.clock = clock;
     }
 
-    /** Asks whom this process asks for every name. */
+    /**
+ * Uses this process's name server.
+ */
     public static SrvFounders of(Finding.InDns finding) {
         return new SrvFounders(finding, OwnNameServer.dns(), Clock.SYSTEM);
     }
 
-    /** Looks, or waits and looks, and puts the founders into the flags. */
+    /**
+ * Looks up the initial members, waiting if configured, and adds them to the flags.
+ */
     public Founders find(BootstrapFlags flags) throws InterruptedException {
         var patience = finding.patience();
         if (patience.expected() == 0) {
             LOG.warn(
-                    "without --discovery-srv-expect this node takes whatever DNS names now; if that"
-                            + " is not yet the whole cluster, it founds one of its own");
+                    "without --discovery-srv-expect this node uses the current SRV records; if they are incomplete, it bootstraps a separate cluster");
             return look().map(found -> founders(found, flags)).orElseGet(this::nothing);
         }
         var begin = clock.nanos();
@@ -54,7 +56,7 @@ public final class SrvFounders {
             var seen = found.map(it -> it.targets().size()).orElse(0);
             if (seen > patience.expected()) {
                 return refused(
-                        "DNS names %d members where --discovery-srv-expect says %d: %s"
+                        "DNS lists %d members but --discovery-srv-expect is %d: %s"
                                 .formatted(seen, patience.expected(), targets(found)));
             }
             if (seen == patience.expected() && isWhole(found)) {
@@ -62,7 +64,7 @@ public final class SrvFounders {
             }
             if (clock.since(begin).compareTo(patience.limit()) >= 0) {
                 return refused(
-                        "DNS names %d of %d members after %d s: %s"
+                        "DNS lists %d of %d members after %d s: %s"
                                 .formatted(
                                         seen,
                                         patience.expected(),
@@ -78,7 +80,7 @@ public final class SrvFounders {
         if (!targets.equals(told)) {
             var expected = finding.patience().expected();
             LOG.info(
-                    "DNS names {} of {} members, waiting for the rest: {}",
+                    "DNS lists {} of {} members, waiting for the rest: {}",
                     seen,
                     expected,
                     targets);
@@ -122,7 +124,7 @@ public final class SrvFounders {
                                     flags.name(),
                                     SrvCluster.comparison(finding.question(), found)));
         }
-        LOG.info("DNS names the first members: {}", list);
+        LOG.info("initial members from DNS: {}", list);
         return new Founders.Known(
                 new BootstrapFlags(
                         flags.name(),

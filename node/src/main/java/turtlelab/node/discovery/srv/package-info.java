@@ -1,4 +1,6 @@
-/** Finding the first members in DNS. */
+/**
+ * Discovery of the initial members from DNS SRV records.
+ */
 @NullMarked
 package turtlelab.node.discovery.srv;
 

@@ -15,9 +15,7 @@ import turtlelab.node.discovery.Finding;
 import turtlelab.node.discovery.Founders;
 
 /**
- * Registers this node at a discovery service and takes the first members from there. The URL, or
- * the token in a cluster's keys, is what identities are made of, as in etcd. Blocks until all are
- * there.
+ * A discovery that registers this node at a discovery service and blocks until all initial members have registered. As in etcd, member IDs derive from the discovery URL or the v3 token.
  */
 public final class ServiceFounders {
     private final Registry registry;
@@ -32,18 +30,24 @@ public final class ServiceFounders {
         this.dataDir = dataDir;
     }
 
-    /** Those that meet at a service. */
+    /**
+ * Uses a discovery URL.
+ */
     public static ServiceFounders at(DiscoveryUrl url, Path dataDir) {
         return new ServiceFounders(new HttpRegistry(url), url.text(), url.text(), dataDir);
     }
 
-    /** Those that meet in a cluster's keys. */
+    /**
+ * Uses the v3 keys of another cluster.
+ */
     public static ServiceFounders in(Finding.AtKeys keys, Path dataDir) {
         var registry = new KeyRegistry(keys.endpoints(), keys.token());
         return new ServiceFounders(registry, keys.token(), keys.where(), dataDir);
     }
 
-    /** Registers, waits, and puts the founders into the flags. */
+    /**
+ * Registers, waits, and adds the initial members to the flags.
+ */
     public Founders find(BootstrapFlags flags) throws InterruptedException {
         var id = MemberIds.forBootstrap(flags.advertisedPeerUrls(), token);
         var registrant = new Registrant(registry, where, Clock.SYSTEM, Integer.MAX_VALUE);

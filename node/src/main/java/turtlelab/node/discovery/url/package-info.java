@@ -1,4 +1,6 @@
-/** Finding the first members at a discovery service. */
+/**
+ * Discovery of the initial members through a discovery service.
+ */
 @NullMarked
 package turtlelab.node.discovery.url;
 

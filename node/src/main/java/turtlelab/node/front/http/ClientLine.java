@@ -8,9 +8,7 @@ import org.eclipse.jetty.server.Request;
 import turtlelab.node.tls.Tunnel;
 
 /**
- * The connection below an HTTP request whose answer takes as long as its client wants. HTTP/1 says
- * nothing of a client that has gone until the next write, which may be hours away; this one can
- * look.
+ * The connection of a long-running HTTP request. HTTP/1 reveals a disconnect only at the next write, which may be hours away; this class can poll for it.
  */
 public final class ClientLine {
     private final EndPoint endPoint;
@@ -26,25 +24,30 @@ public final class ClientLine {
         return of(ServletContextRequest.getServletContextRequest(request));
     }
 
-    /** The same before it has come to a servlet. */
+    /**
+ * The connection of a request that has not reached a servlet yet.
+ */
     public static ClientLine of(Request inner) {
         return new ClientLine(inner.getConnectionMetaData().getConnection().getEndPoint());
     }
 
-    /** From now on nobody is cut off for silence. */
+    /**
+ * Disables the idle timeout.
+ */
     public void stayOpen() {
         endPoint.setIdleTimeout(0);
     }
 
-    /** The next request on this connection is as impatient as ever. */
+    /**
+ * Restores the idle timeout for the next request.
+ */
     public void restore() {
         endPoint.setIdleTimeout(idleMillis);
     }
 
     /**
-     * Whether the client has closed its side. To be asked only while nobody else reads: when the
-     * whole body has been read.
-     */
+ * Whether the client has closed its side. Call only after the whole body has been read, when no other thread reads.
+ */
     public boolean isGone() {
         return endPoint instanceof HandedConnector.PrefixEndPoint line && line.isGone();
     }
@@ -53,7 +56,9 @@ public final class ClientLine {
         return tunnel().isPresent();
     }
 
-    /** The user that the client's certificate names, where certificates do. */
+    /**
+ * The user named by the client certificate, if certificate authentication is on.
+ */
     public Optional<String> user() {
         return tunnel().flatMap(Tunnel::user).filter(it -> !it.isEmpty());
     }

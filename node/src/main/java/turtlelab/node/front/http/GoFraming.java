@@ -17,12 +17,7 @@ import org.eclipse.jetty.util.BufferUtil;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Frames the answers of one connection as Go's HTTP server does: each chunk leaves with its line
- * end, and HTTP/1.0 is answered in HTTP/1.0.
- *
- * <p>Jetty sends the line end of a chunk in front of the next one. Python's urllib3 hands out no
- * chunk without it, so it would see each event of a stream only when the next one comes. Here the
- * line end joins the write of its own chunk, and is cut from the front of the next.
+ * An HTTP generator that frames responses as Go's server does: each chunk is sent with its CRLF, and HTTP/1.0 requests get HTTP/1.0 responses. <p>Jetty sends a chunk's CRLF before the next chunk. Python's urllib3 returns no chunk without it, so it would see each stream event only when the next one arrives. This class appends the CRLF to its own chunk and strips it from the next.
  */
 final class GoFraming extends HttpGenerator {
     private static final byte[] LINE_END = {'\r', '\n'};
@@ -41,7 +36,9 @@ final class GoFraming extends HttpGenerator {
         this.isUnreadable = isUnreadable;
     }
 
-    /** Makes connections that frame so; their end point must write by {@link #completed}. */
+    /**
+ * A factory for connections with this framing; their end point must call {@link #completed}.
+ */
     static final class Connections extends HttpConnectionFactory {
         Connections(HttpConfiguration http) {
             super(http);
@@ -61,7 +58,9 @@ final class GoFraming extends HttpGenerator {
         }
     }
 
-    /** What a connection is about to write, with the line end where that is a chunk. */
+    /**
+ * Returns the buffers to write, with a CRLF appended if they end in a chunk.
+ */
     static ByteBuffer[] completed(Connection connection, ByteBuffer... buffers) {
         return connection instanceof HttpConnection http
                         && http.getGenerator() instanceof GoFraming framing

@@ -7,7 +7,9 @@ import org.eclipse.jetty.server.HttpConfiguration;
 import org.eclipse.jetty.server.HttpStream;
 import org.eclipse.jetty.server.Request;
 
-/** Where Jetty and Javalin would treat a request otherwise than Go's server, on every route. */
+/**
+ * A request customizer that makes Jetty and Javalin behave like Go's server on every route.
+ */
 final class GoManners implements HttpConfiguration.Customizer {
     private static final Set<String> KNOWN =
             Set.of("GET", "HEAD", "POST", "PUT", "DELETE", "OPTIONS", "PATCH");
@@ -19,9 +21,8 @@ final class GoManners implements HttpConfiguration.Customizer {
     }
 
     /**
-     * Go finds a route by its path alone, and the route refuses the method. No route of etcd tells
-     * PATCH from a method that nobody knows, so ours need to know only that one.
-     */
+ * A wrapper that maps unknown methods to PATCH. Go routes by path alone and lets the handler reject the method, and no etcd route distinguishes PATCH from an unknown method.
+ */
     private static final class UnknownMethod extends Request.Wrapper {
         UnknownMethod(Request request) {
             super(request);
@@ -33,7 +34,9 @@ final class GoManners implements HttpConfiguration.Customizer {
         }
     }
 
-    /** Jetty takes the space out of {@code text/plain; charset=utf-8}. */
+    /**
+ * A wrapper that restores the space Jetty strips from {@code text/plain; charset=utf-8}.
+ */
     private static final class SpacedType extends HttpStream.Wrapper {
         SpacedType(HttpStream stream) {
             super(stream);

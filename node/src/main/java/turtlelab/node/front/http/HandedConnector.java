@@ -29,8 +29,7 @@ import turtlelab.node.tls.Line;
 import turtlelab.node.tls.Tunnel;
 
 /**
- * Jetty's way to connections that others have accepted, of which the first bytes may have been
- * read. It listens nowhere itself.
+ * A Jetty connector for connections that were accepted, and possibly partly read, elsewhere. It has no listening socket.
  */
 final class HandedConnector extends AbstractConnector {
     private final Selection selection;
@@ -44,7 +43,9 @@ final class HandedConnector extends AbstractConnector {
         http.addCustomizer(HandedConnector::lastIfLong);
     }
 
-    /** A connection that holds room for a long head ends with its answer. */
+    /**
+ * Closes a connection that holds header budget after its response.
+ */
     private static Request lastIfLong(Request request, HttpFields.Mutable answer) {
         var end = request.getConnectionMetaData().getConnection().getEndPoint();
         if (end instanceof PrefixEndPoint ours && ours.head.holdsRoom()) {
@@ -103,7 +104,9 @@ final class HandedConnector extends AbstractConnector {
         }
     }
 
-    /** An end point whose next reads give the bytes that somebody has already taken. */
+    /**
+ * An end point that first replays the bytes already read from its socket.
+ */
     static final class PrefixEndPoint extends SocketChannelEndPoint {
         private static final int MOST_EARLY_BYTES = 4096;
 
@@ -145,9 +148,8 @@ final class HandedConnector extends AbstractConnector {
         }
 
         /**
-         * Looks whether the client has closed the connection; what it sent instead is kept for the
-         * next read. While nobody else reads.
-         */
+ * Polls for a disconnect, keeping any received bytes for the next read. No other thread may be reading.
+ */
         boolean isGone() {
             if (prefix != null) {
                 return false;
@@ -178,7 +180,7 @@ final class HandedConnector extends AbstractConnector {
             int count;
             try {
                 count = isInputShutdown() ? -1 : tunnel.get().read(buffer);
-            } catch (IOException _) { // as Jetty takes a socket that fails
+            } catch (IOException _) { // Jetty also treats a socket error as end of input
                 count = -1;
             } finally {
                 BufferUtil.flipToFlush(buffer, position);

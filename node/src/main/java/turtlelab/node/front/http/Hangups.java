@@ -9,9 +9,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices clients that go away while their request waits for something to happen: HTTP itself would
- * only see it when there is something to write. Thread {@code client-hangups} looks at the sockets
- * of all of them once a second.
+ * A detector of clients that disconnect during a long poll, which HTTP would notice only at the next write. The thread {@code disconnect-detector} polls their sockets once a second.
  */
 public final class Hangups implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Hangups.class);
@@ -20,11 +18,13 @@ public final class Hangups implements AutoCloseable {
     private final Set<Waiter> waiters = ConcurrentHashMap.newKeySet();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
-                    Thread.ofPlatform().daemon().name("client-hangups").factory());
+                    Thread.ofPlatform().daemon().name("disconnect-detector").factory());
 
     private Hangups() {}
 
-    /** Starts to look. */
+    /**
+ * Starts polling.
+ */
     public static Hangups start() {
         var hangups = new Hangups();
         var _ =
@@ -33,30 +33,35 @@ public final class Hangups implements AutoCloseable {
         return hangups;
     }
 
-    /** A request that waits; whoever answers it closes this first. */
+    /**
+ * The registration of a waiting request. Close it before responding.
+ */
     public interface Watch extends AutoCloseable {
-        /** Nobody looks at the socket any more when this returns. */
+        /**
+ * The socket is no longer polled when this returns.
+ */
         @Override
         void close();
     }
 
     /**
-     * Looks after a connection from now on, whose request has been read whole.
-     *
-     * @param gone called at most once, on this object's thread: do not block
-     */
+ * Starts polling a connection whose request has been fully read.
+ * @param gone called at most once, on the detector's thread; must not block
+ */
     public Watch watch(ClientLine line, Runnable gone) {
         var waiter = new Waiter(line, gone);
         waiters.add(waiter);
         return waiter;
     }
 
-    /** The end of a thread: a bug here must not end the duty in silence. */
+    /**
+ * Logs exceptions, since the scheduler would cancel the task silently.
+ */
     private void look() {
         try {
             waiters.forEach(Waiter::look);
         } catch (RuntimeException bug) {
-            LOG.error("clients that hang up are noticed no more, by a bug", bug);
+            LOG.error("disconnect detection stopped after an internal error", bug);
             throw bug;
         }
     }

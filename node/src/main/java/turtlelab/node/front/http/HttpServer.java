@@ -13,14 +13,18 @@ import org.eclipse.jetty.util.thread.QueuedThreadPool;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.tls.Line;
 
-/** Javalin as our ports want it: quiet, on virtual threads, its connections handed to it. */
+/**
+ * A Javalin server without banners or a listening socket, running requests on virtual threads.
+ */
 public final class HttpServer implements AutoCloseable {
     private static final String REFERENCES_IN_LINE =
             "org.eclipse.jetty.util.referencesPerCacheLine";
     private static final int IDLE_MILLIS = 60_000;
     private static final int THREADS = 24;
 
-    /** A redirect repeats the path. Jetty takes all of this for each head above 8 KiB. */
+    /**
+ * A redirect repeats the path. Jetty allocates this much for any headers above 8 KiB.
+ */
     private static final int LONGEST_ANSWER_HEAD = 64 * 1024;
 
     private final String name;
@@ -38,10 +42,9 @@ public final class HttpServer implements AutoCloseable {
     }
 
     /**
-     * Starts one, which takes a tenth of a second, and seconds where nothing was compiled.
-     *
-     * @param name what its threads are called after
-     */
+ * Starts a server, which takes about 100 ms, or seconds on a cold JVM.
+ * @param name the thread name prefix
+ */
     public static HttpServer start(String name, Consumer<JavalinConfig> routes) {
         var server = new HttpServer(name, routes);
         server.javalin.start();
@@ -53,7 +56,9 @@ public final class HttpServer implements AutoCloseable {
         Objects.requireNonNull(connector, "started").take(line);
     }
 
-    /** Ends it and its connections. */
+    /**
+ * Stops the server and closes its connections.
+ */
     @Override
     public void close() {
         javalin.stop();

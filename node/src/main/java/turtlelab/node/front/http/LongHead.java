@@ -3,11 +3,12 @@ package turtlelab.node.front.http;
 import turtlelab.node.front.room.Room;
 
 /**
- * What one connection holds for the head of a request beyond the usual few kilobytes. Jetty's
- * parser keeps its buffers at their largest size, so it counts until the connection ends.
+ * One connection's memory reservation for request headers beyond the usual few kilobytes. Jetty's parser never shrinks its buffers, so it is held until the connection closes.
  */
 final class LongHead {
-    /** As Go's HTTP server has it. */
+    /**
+ * The limit of Go's HTTP server.
+ */
     static final int MOST_BYTES = 1 << 20;
 
     private static final int FREE_BYTES = 8 * 1024;
@@ -16,12 +17,16 @@ final class LongHead {
     private long taken;
     private boolean ended;
 
-    /** One of those that share this room. */
+    /**
+ * Creates a budget that draws on shared memory.
+ */
     LongHead(Room room) {
         this.room = room;
     }
 
-    /** Whether more may be read of a head of which so much has come. */
+    /**
+ * Reserves memory for the header bytes read so far; false if none is available.
+ */
     synchronized boolean mayGrow(int bytes) {
         long more = bytes - taken - FREE_BYTES;
         if (more <= 0) {

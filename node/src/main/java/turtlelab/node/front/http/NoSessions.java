@@ -6,8 +6,7 @@ import org.eclipse.jetty.server.Response;
 import org.eclipse.jetty.util.Callback;
 
 /**
- * Stands where servlets keep sessions, which nobody here has: looking for one costs each request
- * about a tenth of its time.
+ * A session handler that skips the unused session lookup, which costs about a tenth of each request's time.
  */
 final class NoSessions extends SessionHandler {
     @Override

@@ -10,8 +10,7 @@ import org.eclipse.jetty.util.Callback;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is refused before any route is asked, such as a broken escape in a path, in the words of
- * Go's HTTP server: status and reason, as plain text.
+ * An error handler for requests rejected before routing, such as a bad escape in the path. Like Go's server, it responds with status and reason as plain text.
  */
 final class PlainErrors extends ErrorHandler {
     @Override
@@ -28,6 +27,6 @@ final class PlainErrors extends ErrorHandler {
 
     @Override
     protected void generateCacheControl(Response response) {
-        // Go's server says nothing about it.
+        // Go's server sends no Cache-Control header.
     }
 }

@@ -1,6 +1,5 @@
 /**
- * HTTP/1's server behind a port: Javalin on Jetty, which is handed its connections, and what one
- * can know of a connection below a request.
+ * The HTTP/1 server of a port: Javalin on Jetty with handed-in connections, and access to a request's connection.
  */
 @NullMarked
 package turtlelab.node.front.http;

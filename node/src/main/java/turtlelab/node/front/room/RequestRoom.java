@@ -5,15 +5,17 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Bounds what the requests of all clients hold together, whatever way they come: each asks with the
- * length that it announces, before it is read. Small ones have a room of their own, so that they
- * pass while large ones wait. Any thread; nothing here blocks.
+ * A memory budget for all client requests, of any protocol. Each request reserves its declared length before it is read. Small requests have a separate budget, so they pass while large ones wait. Thread-safe and non-blocking.
  */
 public final class RequestRoom {
-    /** What never waits, in bytes; of a request that waits no more than this has been read. */
+    /**
+ * The largest request that never waits, and the most that is read of a waiting request.
+ */
     public static final int SMALL_BYTES = 16 * 1024;
 
-    /** At least; what was read of them is outside the heap. */
+    /**
+ * The minimum capacity of the wait queue; bytes read of waiting requests are off-heap.
+ */
     private static final int MOST_WAITING = 512;
 
     private final Room small;
@@ -21,10 +23,10 @@ public final class RequestRoom {
     private final Duration patience;
 
     /**
-     * @param bytes for small requests, as much again for large ones, and for what has been read of
-     *     those that wait
-     * @param patience how long a large one may wait
-     */
+ * 
+ * @param bytes the budget for each of: small requests, large requests, and bytes read of waiting requests
+ * @param patience how long a large request may wait
+ */
     public RequestRoom(long bytes, Duration patience) {
         this.small = new Room(bytes, 0);
         this.large =
@@ -32,17 +34,23 @@ public final class RequestRoom {
         this.patience = patience;
     }
 
-    /** Whether so many bytes are to be taken at once or not at all. */
+    /**
+ * Whether a request of this size is admitted immediately or not at all.
+ */
     public static boolean isSmall(long bytes) {
         return bytes <= SMALL_BYTES;
     }
 
-    /** Takes what a small request holds, or nothing. */
+    /**
+ * Reserves memory for a small request; false if there is not enough.
+ */
     public boolean take(long bytes) {
         return small.take(bytes);
     }
 
-    /** Waits for what a large request holds; false when others have held it for too long. */
+    /**
+ * Reserves memory for a large request; completes with false on timeout or a full queue.
+ */
     public CompletableFuture<Boolean> await(long bytes) {
         var come = large.await(charge(bytes));
         if (!come.isDone()) {
@@ -54,12 +62,16 @@ public final class RequestRoom {
         return come;
     }
 
-    /** Whoever waited has gone; it must still give back what it was given. */
+    /**
+ * Cancels a wait. The caller must still release memory that was already granted.
+ */
     public void giveUp(CompletableFuture<Boolean> come) {
         large.giveUp(come);
     }
 
-    /** A request that was let in holds nothing any more. */
+    /**
+ * Releases the memory of an admitted request.
+ */
     public void giveBack(long bytes) {
         if (isSmall(bytes)) {
             small.giveBack(bytes);
@@ -68,12 +80,16 @@ public final class RequestRoom {
         }
     }
 
-    /** How much is taken now. */
+    /**
+ * The bytes currently reserved.
+ */
     public long taken() {
         return small.taken() + large.taken();
     }
 
-    /** The largest are alone in it. */
+    /**
+ * A request larger than the budget reserves all of it.
+ */
     private long charge(long bytes) {
         return Math.min(bytes, large.bytes());
     }

@@ -8,8 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * So many bytes, taken and given back by many; who finds none may wait for its turn. Any thread;
- * nothing here blocks, and while nobody waits there is no lock.
+ * An asynchronous semaphore over bytes with a FIFO wait queue. Thread-safe, non-blocking, and lock-free while there are no waiters.
  */
 public final class Room {
     private final long bytes;
@@ -21,25 +20,32 @@ public final class Room {
     private record Turn(long need, CompletableFuture<Boolean> come) {}
 
     /**
-     * @param bytes what there is
-     * @param mostWaiting who comes when so many wait is sent away
-     */
+ * 
+ * @param bytes the capacity
+ * @param mostWaiting the queue length at which new waiters are rejected
+ */
     public Room(long bytes, int mostWaiting) {
         this.bytes = bytes;
         this.mostWaiting = mostWaiting;
     }
 
-    /** All there is, taken or not. */
+    /**
+ * The total capacity in bytes.
+ */
     public long bytes() {
         return bytes;
     }
 
-    /** How much is taken now. */
+    /**
+ * The bytes currently acquired.
+ */
     public long taken() {
         return taken.get();
     }
 
-    /** Takes so many bytes now, before all who wait, or none. */
+    /**
+ * Acquires the bytes immediately, ahead of any waiters, or returns false.
+ */
     public boolean take(long more) {
         long now = taken.get();
         while (more <= bytes - now) {
@@ -51,7 +57,9 @@ public final class Room {
         return false;
     }
 
-    /** Waits for so many bytes, which are taken when it completes with true. */
+    /**
+ * Queues for the bytes, which are acquired if the result completes with true.
+ */
     public CompletableFuture<Boolean> await(long need) {
         var turn = new Turn(need, new CompletableFuture<>());
         synchronized (waiting) {
@@ -65,12 +73,14 @@ public final class Room {
             }
         }
         if (!turn.come.isDone()) {
-            serve(); // Something may have been given back by one who saw nobody wait.
+            serve(); // A concurrent release may have missed this waiter.
         }
         return turn.come;
     }
 
-    /** Gives back what was taken, to those who wait. */
+    /**
+ * Releases bytes and grants them to waiters.
+ */
     public void giveBack(long counted) {
         taken.addAndGet(-counted);
         if (somebodyWaits) {
@@ -78,7 +88,9 @@ public final class Room {
         }
     }
 
-    /** Whoever stands behind one that waits no longer may be the next. */
+    /**
+ * Cancels a wait, which may unblock the next waiter.
+ */
     public void giveUp(CompletableFuture<Boolean> come) {
         if (come.complete(false)) {
             synchronized (waiting) {
@@ -94,7 +106,7 @@ public final class Room {
             back = 0;
             for (var turn : next()) {
                 if (!turn.come.complete(true)) {
-                    back += turn.need; // It had given up.
+                    back += turn.need; // The wait was cancelled.
                 }
             }
             taken.addAndGet(-back);

@@ -7,12 +7,12 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.util.function.Consumer;
 
 /**
- * Where a server's sockets are read into and written from, outside the heap. That it runs out is
- * told: the JVM, which ends the process for want of heap, hears nothing of this, and clients would
- * see their connections closed for no reason.
+ * An allocator of socket buffers that reports when direct memory runs out. The JVM exits only on heap exhaustion, so clients would otherwise see unexplained disconnects.
  */
 public final class WatchedBuffers extends AbstractByteBufAllocator {
-    /** Pieces of 2 MiB: of the usual ones half would be empty. */
+    /**
+ * Chunks of 2 MiB; those of the default size would be half empty.
+ */
     private static final int ORDER = 8;
 
     private final ByteBufAllocator buffers;
@@ -25,10 +25,9 @@ public final class WatchedBuffers extends AbstractByteBufAllocator {
     }
 
     /**
-     * A pool of its own.
-     *
-     * @param end told when there is no more; may be told again
-     */
+ * Creates an allocator with its own pool.
+ * @param end called, possibly repeatedly, when direct memory runs out
+ */
     public static WatchedBuffers pooled(Consumer<OutOfMemoryError> end) {
         var pool =
                 new PooledByteBufAllocator(

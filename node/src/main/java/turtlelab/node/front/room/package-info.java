@@ -1,4 +1,6 @@
-/** How much memory what clients send and are sent may take: counted before it is there. */
+/**
+ * Memory budgets for client requests and responses, reserved before allocation.
+ */
 @NullMarked
 package turtlelab.node.front.room;
 

@@ -7,22 +7,19 @@ import turtlelab.node.front.room.WatchedBuffers;
 import turtlelab.node.grpc.RequestLimits;
 
 /**
- * Who comes in, and into what.
- *
- * @param longest messages that announce more are refused for what they are, by others
+ * The limits and memory for incoming requests.
+ * @param longest the maximum message size; larger messages are rejected elsewhere
  * @param streams calls that one connection may have open
- * @param buffers where it is read into
+ * @param buffers the allocator of socket buffers
  */
 public record Admission(RequestRoom room, int longest, int streams, ByteBufAllocator buffers) {
     private static final String NO_MORE =
-            "there is no more memory outside the heap; a larger heap (TURTLED_HEAP) allows more of"
-                    + " it, too";
+            "out of direct memory; its limit grows with the heap, so increase TURTLED_HEAP";
 
     /**
-     * As the limits are.
-     *
-     * @param fatal told when there is no memory for sockets
-     */
+ * Derives the configuration from the limits.
+ * @param fatal called when socket buffers run out
+ */
     public static Admission of(RequestLimits limits, FatalHandler fatal) {
         return new Admission(
                 new RequestRoom(limits.requestBytes(), limits.patience()),

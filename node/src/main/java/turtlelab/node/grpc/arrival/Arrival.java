@@ -4,20 +4,30 @@ import io.netty.util.concurrent.Future;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/** What one stream is charged for its newest message, and what it waits for. Event loop only. */
+/**
+ * The admission state of a stream's newest message. Event loop only.
+ */
 final class Arrival {
     final MessageLengths messages = new MessageLengths();
 
-    /** What is to be given back. */
+    /**
+ * The reserved bytes.
+ */
     long charged;
 
-    /** Its turn, while it waits for one. */
+    /**
+ * The pending reservation, while waiting for memory.
+ */
     @Nullable CompletableFuture<Boolean> turn;
 
-    /** What was read while it waited: the client may send as much again when it has its turn. */
+    /**
+ * Bytes consumed while waiting; they are returned to the window on admission.
+ */
     int owed;
 
-    /** Until when the rest has to be there. */
+    /**
+ * The deadline for the rest of the message.
+ */
     @Nullable Future<?> deadline;
 
     boolean over;

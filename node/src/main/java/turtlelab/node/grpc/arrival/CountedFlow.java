@@ -15,20 +15,19 @@ import turtlelab.node.front.room.RequestRoom;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * The flow control of one client's connection. A stream begins with a window for a small request; a
- * message that announces more gets its window when there is room for all of it, and until then the
- * client is not asked for the rest. So nothing is in memory that was not counted, and others on the
- * same connection go on. Event loop only.
+ * An HTTP/2 flow controller that enforces the request budget on one connection. A stream starts with a window for a small request; a larger message gets its window only once memory is reserved for all of it. So all buffered data is accounted for, and other streams are not blocked. Event loop only.
  */
 public final class CountedFlow extends PassedFlow {
     private static final Logger LOG = LoggerFactory.getLogger(CountedFlow.class);
 
     /**
-     * Of all streams of a connection together; each of them is counted, so it only must not end.
-     */
+ * The connection window. Streams are limited individually, so it just must not run out.
+ */
     private static final int CONNECTION_WINDOW = 1 << 20;
 
-    /** A client that is let in has to send the rest, since others wait for its room. */
+    /**
+ * An admitted client must send the rest in time, since others wait for its memory.
+ */
     private static final int SECONDS_TO_ARRIVE = 60;
 
     private static final int PREFIX = 5;
@@ -48,7 +47,9 @@ public final class CountedFlow extends PassedFlow {
         this.farewell = new Farewell(http2, context);
     }
 
-    /** Leads a connection from now on; before anything was read from it. */
+    /**
+ * Installs the controller on a connection. Call before the first read.
+ */
     public static void lead(Channel channel, Admission admission) {
         var http2 = channel.pipeline().get(Http2ConnectionHandler.class);
         var counted = new CountedFlow(http2, channel, admission);
@@ -59,7 +60,7 @@ public final class CountedFlow extends PassedFlow {
             var all = connection.connectionStream();
             counted.flow.incrementWindowSize(all, CONNECTION_WINDOW - counted.windowSize(all));
         } catch (Http2Exception e) {
-            throw new IllegalStateException("a new connection has a window", e);
+            throw new IllegalStateException("cannot enlarge the window of a new connection", e);
         }
     }
 
@@ -86,9 +87,8 @@ public final class CountedFlow extends PassedFlow {
     }
 
     /**
-     * The client has agreed to small windows. A call that it began before may have none left now,
-     * and Netty gives more only when more is read.
-     */
+ * The client has acknowledged the small initial window. An earlier stream may now have none left, and Netty updates a window only when more data is read.
+ */
     @Override
     public void initialWindowSize(int bytes) throws Http2Exception {
         flow.initialWindowSize(bytes);
@@ -102,7 +102,9 @@ public final class CountedFlow extends PassedFlow {
                 });
     }
 
-    /** To what it is charged for; the client is told if that is due, also when nothing is added. */
+    /**
+ * Grows the window to the reservation. Even a zero increment sends a due WINDOW_UPDATE.
+ */
     private void widen(Http2Stream stream, Arrival arrival) throws Http2Exception {
         long more = arrival.charged + PREFIX - flow.initialWindowSize(stream);
         flow.incrementWindowSize(stream, Math.toIntExact(Math.max(0, more)));
@@ -124,7 +126,7 @@ public final class CountedFlow extends PassedFlow {
         }
     }
 
-    @SuppressWarnings("ReferenceEquality") // The same turn, not one that is alike.
+    @SuppressWarnings("ReferenceEquality") // Futures are compared by identity.
     private void await(Http2Stream stream, Arrival arrival, long length) throws Http2Exception {
         var turn = admission.room().await(length);
         if (turn.isDone()) {
@@ -149,11 +151,13 @@ public final class CountedFlow extends PassedFlow {
         try {
             decided(stream, arrival, admitted);
         } catch (Http2Exception e) {
-            LOG.debug("the connection of a client that waited is broken", e);
+            LOG.debug("connection failed while a request waited for memory", e);
         }
     }
 
-    /** What was not admitted is refused, unless it is there already: then it may have been done. */
+    /**
+ * Rejects a message that was not admitted, unless it is complete and so may have been executed.
+ */
     private void decided(Http2Stream stream, Arrival arrival, long admitted) throws Http2Exception {
         if (admitted > 0) {
             arrival.charged = admitted;
@@ -165,7 +169,9 @@ public final class CountedFlow extends PassedFlow {
         }
     }
 
-    /** The client may send all of it. */
+    /**
+ * Opens the window for the whole message.
+ */
     private void open(Http2Stream stream, Arrival arrival) throws Http2Exception {
         widen(stream, arrival);
         payBack(stream, arrival);
@@ -187,7 +193,7 @@ public final class CountedFlow extends PassedFlow {
         try {
             refuse(stream, arrival);
         } catch (Http2Exception e) {
-            LOG.debug("the connection of a client that did not go on is broken", e);
+            LOG.debug("connection failed while rejecting a stalled request", e);
         }
     }
 
@@ -196,7 +202,9 @@ public final class CountedFlow extends PassedFlow {
         farewell.say(stream, EtcdError.TOO_MANY_REQUESTS);
     }
 
-    /** Gives back what the message before took, or its place among those that wait. */
+    /**
+ * Releases the previous message's reservation, or cancels its wait.
+ */
     private void leave(Arrival arrival) {
         arrival.endDeadline();
         var turn = arrival.turn;
@@ -215,7 +223,9 @@ public final class CountedFlow extends PassedFlow {
         leave(arrival);
     }
 
-    /** Hears when a call is over, answered or not. */
+    /**
+ * Returns a listener that releases a stream's memory when it closes.
+ */
     private Http2Connection.Listener ends() {
         return new Http2ConnectionAdapter() {
             @Override

@@ -10,8 +10,7 @@ import io.netty.handler.codec.http2.Http2Stream;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * Ends a call whose request is not read: the client is told why, and those who serve calls see one
- * that was given up.
+ * A rejection of a call whose request is unread. The client gets an error status, and the gRPC server sees a cancellation.
  */
 record Farewell(Http2ConnectionHandler http2, ChannelHandlerContext context) {
 
@@ -20,7 +19,7 @@ record Farewell(Http2ConnectionHandler http2, ChannelHandlerContext context) {
         var trailers = trailers(why, stream.isHeadersSent());
         var _ = http2.encoder().writeHeaders(context, id, trailers, 0, true, context.newPromise());
         http2.decoder().frameListener().onRstStreamRead(context, id, Http2Error.CANCEL.code());
-        context.executor().execute(() -> close(id)); // Whoever called still reads of it.
+        context.executor().execute(() -> close(id)); // The caller still uses the stream.
         context.flush();
     }
 

@@ -3,14 +3,17 @@ package turtlelab.node.grpc.arrival;
 import io.netty.buffer.ByteBuf;
 
 /**
- * Follows the messages of one stream without keeping anything of them: each begins with a flag and
- * its length, wherever the frames that carry it are cut.
+ * A parser of one stream's gRPC message prefixes (flag and length) across frame boundaries. It keeps no message data.
  */
 final class MessageLengths {
-    /** What {@link #read} gives when no message begins. */
+    /**
+ * The result of {@link #read} when no message begins.
+ */
     static final long NONE = -1;
 
-    /** Of a compressed message: nobody knows how long it will be. */
+    /**
+ * The length of a compressed message, whose decompressed size is unknown.
+ */
     static final long UNKNOWN = Long.MAX_VALUE;
 
     private static final int FLAG_AND_LENGTH = 5;
@@ -20,7 +23,9 @@ final class MessageLengths {
     private long length;
     private long toCome;
 
-    /** Looks at what comes next; gives the length of the longest message that begins in it. */
+    /**
+ * Scans the next data; returns the length of the longest message that begins in it.
+ */
     long read(ByteBuf data) {
         long longest = NONE;
         int at = data.readerIndex();
@@ -36,7 +41,9 @@ final class MessageLengths {
         return longest;
     }
 
-    /** Whether all that was announced is there. */
+    /**
+ * Whether the current message has fully arrived.
+ */
     boolean isWhole() {
         return toCome == 0 && prefixSeen == 0;
     }

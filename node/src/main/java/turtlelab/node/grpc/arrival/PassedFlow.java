@@ -7,7 +7,9 @@ import io.netty.handler.codec.http2.Http2FrameWriter;
 import io.netty.handler.codec.http2.Http2LocalFlowController;
 import io.netty.handler.codec.http2.Http2Stream;
 
-/** A flow control that leaves everything to another. */
+/**
+ * A flow controller that forwards every call to a delegate.
+ */
 abstract class PassedFlow implements Http2LocalFlowController {
     final Http2LocalFlowController flow;
 

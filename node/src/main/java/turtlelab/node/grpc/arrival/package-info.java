@@ -1,4 +1,6 @@
-/** Requests over HTTP/2 while they arrive: counted by what they announce, before they are read. */
+/**
+ * Admission control for HTTP/2 requests: memory is reserved by declared length, before reading.
+ */
 @NullMarked
 package turtlelab.node.grpc.arrival;
 

@@ -43,12 +43,16 @@ import turtlelab.node.state.auth.Demand;
 import turtlelab.node.state.auth.Permission;
 import turtlelab.node.state.kv.KeyRange;
 
-/** The calls of etcd's Auth service that change something. The log judges who may. */
+/**
+ * The mutating calls of etcd's Auth service. Permissions are checked when the entry is applied.
+ */
 public final class AccountCalls {
     private static final Logger LOG = LoggerFactory.getLogger(AccountCalls.class);
     private static final int SHORT_PASSWORD = 8;
 
-    /** A field that the library's older message lacks, and what it is with {@code no_password}. */
+    /**
+ * The options field, which the library's older message lacks, and its {@code no_password} value.
+ */
     private static final int OPTIONS_FIELD = 3;
 
     private static final ByteString NO_PASSWORD = ByteString.fromHex("0801");
@@ -57,17 +61,18 @@ public final class AccountCalls {
     private final Executor hashing;
 
     /**
-     * Calls behind a guard.
-     *
-     * @param hashing runs what takes long on purpose; may reject when it has too much to do
-     */
+ * Creates the calls.
+ * @param hashing runs the slow password hashing; may reject it when overloaded
+ */
     public AccountCalls(Guard guard, Passwords passwords, Executor hashing) {
         this.guard = guard;
         this.passwords = passwords;
         this.hashing = hashing;
     }
 
-    /** What asks for a user without a password. */
+    /**
+ * The request fields that create a user without a password.
+ */
     public static UnknownFieldSet withoutPassword() {
         return UnknownFieldSet.newBuilder()
                 .mergeLengthDelimitedField(OPTIONS_FIELD, NO_PASSWORD)
@@ -204,7 +209,9 @@ public final class AccountCalls {
         };
     }
 
-    /** A call on a password of one on its hash; the work is done for nobody who will be refused. */
+    /**
+ * Hashes the password before the call, but only after checking that the user is root.
+ */
     private <A> UsersCall<String, A> hashed(UsersCall<String, A> call) {
         UsersCall<String, A> working =
                 (password, asker) ->
@@ -217,7 +224,7 @@ public final class AccountCalls {
     private String hash(String password) {
         if (password.length() < SHORT_PASSWORD) {
             LOG.warn(
-                    "a password of fewer than {} letters is set: it is easy to guess",
+                    "a password of fewer than {} characters was set: it is easy to guess",
                     SHORT_PASSWORD);
         }
         return passwords.hash(password);
@@ -230,7 +237,7 @@ public final class AccountCalls {
                 .thenApply(outcome -> Reply.of(outcome, _ -> headed(empty)));
     }
 
-    @SuppressWarnings("unchecked") // A message's builder makes its own kind.
+    @SuppressWarnings("unchecked") // A message's builder builds the same type.
     private <A extends Message> A headed(A empty) {
         return (A)
                 empty.toBuilder()

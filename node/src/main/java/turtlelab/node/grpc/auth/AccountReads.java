@@ -22,7 +22,9 @@ import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.Demand;
 
-/** The calls of etcd's Auth service that tell something; all of them linearizable. */
+/**
+ * The read-only calls of etcd's Auth service, all linearizable.
+ */
 public record AccountReads(Guard guard) {
     public CompletableFuture<Reply<AuthUserGetResponse>> user(
             AuthUserGetRequest request, Asker asker) {

@@ -11,7 +11,9 @@ import java.util.List;
 import turtlelab.node.grpc.newer.NewerCall;
 import turtlelab.node.state.auth.Accounts;
 
-/** The call of etcd 3.5 that tells whether authentication is on. */
+/**
+ * The AuthStatus call of etcd 3.5, which reports whether authentication is enabled.
+ */
 public final class AuthStatus {
     private static final NewerCall CALL =
             NewerCall.of(

@@ -11,14 +11,18 @@ import io.grpc.ServerInterceptor;
 import turtlelab.node.state.auth.Asker;
 import turtlelab.node.tls.LineChannel;
 
-/** What a call says of its caller, all of it in its metadata. */
+/**
+ * An interceptor that adds the certificate's user to a call's metadata, which then holds all credentials.
+ */
 public final class Credentials implements ServerInterceptor {
     private static final Metadata.Key<String> TOKEN =
             Metadata.Key.of("token", Metadata.ASCII_STRING_MARSHALLER);
     private static final Metadata.Key<String> AUTHORIZATION =
             Metadata.Key.of("authorization", Metadata.ASCII_STRING_MARSHALLER);
 
-    /** Nobody can claim it: it is overwritten here, and the gateway passes on nothing binary. */
+    /**
+ * Clients cannot forge it: it is overwritten here, and the gateway forwards no binary metadata.
+ */
     private static final Metadata.Key<byte[]> CERTIFIED =
             Metadata.Key.of("certified-bin", Metadata.BINARY_BYTE_MARSHALLER);
 
@@ -35,7 +39,9 @@ public final class Credentials implements ServerInterceptor {
         return next.startCall(call, headers);
     }
 
-    /** Empty for none. */
+    /**
+ * The auth token, or an empty string.
+ */
     static String token(Metadata headers) {
         var token = headers.get(TOKEN);
         var given = token != null ? token : requireNonNullElse(headers.get(AUTHORIZATION), "");

@@ -15,9 +15,13 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.Demand;
 
-/** Finds out who asks, and puts {@link Rights} before calls that are no entries of the log. */
+/**
+ * A guard that authenticates calls, and applies {@link Rights} to those that bypass the Raft log.
+ */
 public record Guard(Replica replica, Optional<Tokens> tokens) {
-    /** By his token, else his certificate. While authentication is off a bad token does no harm. */
+    /**
+ * Authenticates by token, else by certificate. A bad token is ignored while auth is disabled.
+ */
     public Asker asker(Metadata headers) {
         var accounts = replica.state().accounts();
         if (!accounts.areInUse()) {
@@ -30,12 +34,16 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
                         .orElse(accounts.enabled() ? Asker.IMPOSTOR : Asker.NOBODY);
     }
 
-    /** By what this member knows now; empty when he may. */
+    /**
+ * Checks a permission against the local state; empty if it is granted.
+ */
     public Optional<EtcdError> refusal(Asker asker, Demand demand) {
         return replica.state().rights().refusal(asker, demand).map(EtcdError::of);
     }
 
-    /** A read, judged before and after: a right may have gone while it was made. */
+    /**
+ * Authorizes a read before and after it runs, since a permission may be revoked meanwhile.
+ */
     public <A> Reply<A> reading(Asker asker, Demand demand, Supplier<Reply<A>> read) {
         var refusal = refusal(asker, demand);
         if (refusal.isPresent()) {
@@ -45,7 +53,9 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
         return refusal(asker, demand).map(Reply::<A>failed).orElse(reply);
     }
 
-    /** The same call, for those only who meet a demand. */
+    /**
+ * Wraps a call so that it requires a permission.
+ */
     public <Q, A> UsersCall<Q, A> only(Demand demand, UsersCall<Q, A> call) {
         return (request, asker) ->
                 refusal(asker, demand)
@@ -54,9 +64,8 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
     }
 
     /**
-     * A change of the whole cluster that the log cannot judge: for root, by a member that knows who
-     * that is.
-     */
+ * Wraps a cluster-wide change that cannot be authorized at apply time. It requires root, checked once this member has caught up.
+ */
     public <Q, A> UsersCall<Q, A> governing(Function<Q, CompletableFuture<Reply<A>>> call) {
         UsersCall<Q, A> judged = only(Demand.Rank.ROOT, (request, _) -> call.apply(request));
         return (request, asker) ->
@@ -65,7 +74,9 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
                         : upToDate(() -> judged.answer(request, asker));
     }
 
-    /** A stream of data that was opened unjudged ends before it tells anything that is guarded. */
+    /**
+ * Wraps a stream so that, if opened without auth, it fails instead of sending once auth is enabled.
+ */
     public <Q, A> StreamServer<Q, A> whileOpen(StreamServer<Q, A> server) {
         return (caller, headers) ->
                 server.open(
@@ -75,7 +86,9 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
                         headers);
     }
 
-    /** Calls once this member knows all that the cluster knew. */
+    /**
+ * Runs the call after a ReadIndex.
+ */
     public <A> CompletableFuture<Reply<A>> upToDate(Supplier<CompletableFuture<Reply<A>>> call) {
         return replica.readPoint()
                 .thenCompose(
@@ -86,7 +99,9 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
                                                 Reply.failed(EtcdError.of(point))));
     }
 
-    /** Calls as soon as it can be known who asks. */
+    /**
+ * Authenticates and runs a call, catching up first if the token may be newer than local state.
+ */
     public <Q, A> CompletableFuture<Reply<A>> call(
             UsersCall<Q, A> call, Q request, Metadata headers) {
         return isBehind(headers)
@@ -94,7 +109,9 @@ public record Guard(Replica replica, Optional<Tokens> tokens) {
                 : call.answer(request, asker(headers));
     }
 
-    /** The same stream, opened as soon as it can be known who asks, if he meets the demand. */
+    /**
+ * Wraps a stream so that it requires a permission, catching up first if the token needs it.
+ */
     public <Q, A> StreamServer<Q, A> before(Demand demand, StreamServer<Q, A> server) {
         StreamServer<Q, A> judged =
                 (caller, headers) -> {

@@ -17,9 +17,8 @@ import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.User;
 
 /**
- * Authenticate: a token for a password.
- *
- * @param hashing runs what takes long on purpose; may reject when it has too much to do
+ * The Authenticate call, which issues a token for a password.
+ * @param hashing runs the slow password hashing; may reject it when overloaded
  */
 record LoginCall(Guard guard, Passwords passwords, Executor hashing)
         implements UsersCall<AuthenticateRequest, AuthenticateResponse> {
@@ -60,7 +59,7 @@ record LoginCall(Guard guard, Passwords passwords, Executor hashing)
 
     private boolean isRight(String password, Optional<String> hash) {
         if (hash.isEmpty()) {
-            var _ = passwords.hash(password); // so the time does not tell which users there are
+            var _ = passwords.hash(password); // so timing does not reveal which users exist
             return false;
         }
         try {

@@ -5,8 +5,7 @@ import turtlelab.node.grpc.stream.Caller;
 import turtlelab.node.replica.Replica;
 
 /**
- * A client who came while authentication was off, or before this member knew better. Once it is on
- * he has to come again, which clients do by themselves.
+ * A response sink for a stream opened while this member had auth disabled. Once auth is enabled it fails the stream, and clients reconnect automatically.
  */
 record Unjudged<A>(Caller<A> caller, Replica replica) implements Caller<A> {
     @Override

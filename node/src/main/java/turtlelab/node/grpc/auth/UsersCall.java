@@ -5,8 +5,7 @@ import turtlelab.node.grpc.Reply;
 import turtlelab.node.state.auth.Asker;
 
 /**
- * A unary call that knows who asks. It sees to it that he is judged: by the log, or by a {@link
- * Guard}.
+ * A unary call that receives the authenticated user. It must ensure authorization, at apply time or through {@link Guard}.
  */
 @FunctionalInterface
 public interface UsersCall<Q, A> {

@@ -1,4 +1,6 @@
-/** etcd's Auth service, and who asks in any call. */
+/**
+ * etcd's Auth service, and the authentication of all calls.
+ */
 @NullMarked
 package turtlelab.node.grpc.auth;
 

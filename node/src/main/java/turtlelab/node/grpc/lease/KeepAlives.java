@@ -15,8 +15,7 @@ import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.Demand;
 
 /**
- * Serves streams of keepalives: one question is under way at a time, and none is taken in while the
- * client does not read its answers. So a client holds no more of the node than two messages.
+ * A server for lease keepalive streams. It handles one request at a time, and none while the client is not reading responses, so a client holds at most two messages in memory.
  */
 public final class KeepAlives
         implements StreamServer<LeaseKeepAliveRequest, LeaseKeepAliveResponse> {

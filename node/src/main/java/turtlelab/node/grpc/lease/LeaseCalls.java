@@ -30,10 +30,9 @@ public final class LeaseCalls {
     private final Executor readers;
 
     /**
-     * Calls on a lessor.
-     *
-     * @param readers runs what may be large
-     */
+ * Creates the calls.
+ * @param readers runs potentially large reads
+ */
     public LeaseCalls(Guard guard, Lessor lessor, Executor readers) {
         this.guard = guard;
         this.lessor = lessor;
@@ -104,7 +103,9 @@ public final class LeaseCalls {
         };
     }
 
-    /** The keys that the leader names count, not those that this member knows. */
+    /**
+ * Authorization uses the keys that the leader returned, not the local ones.
+ */
     private static Demand toBeTold(LeaseAnswer answer) {
         return answer instanceof LeaseAnswer.Running(_, _, var keys) && !keys.isEmpty()
                 ? Demand.reading(keys.stream().map(KeyRange::single).toList())

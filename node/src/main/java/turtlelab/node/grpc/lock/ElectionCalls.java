@@ -54,7 +54,9 @@ public final class ElectionCalls {
                 this::campaign);
     }
 
-    /** Tells who leads, from now on and without end. */
+    /**
+ * Streams the current leader and every later change.
+ */
     public StreamServer<LeaderRequest, LeaderResponse> observe() {
         return new WaitingCall<>(
                 "observe",
@@ -79,7 +81,7 @@ public final class ElectionCalls {
             case Entry.Failed(var outcome) -> client.fail(Errors.of(outcome));
             case Entry.Taken taken -> {
                 if (Turn.await(queues.as(client.asker()), taken, client.waiter()).isPresent()) {
-                    // Of the entry, as in etcd, however long one waits.
+                    // As in etcd, the revision of the candidate's put, however long it waited.
                     var header = headers.at(taken.revision());
                     client.finish(elected(request, taken.place(), header));
                 } else {
@@ -102,7 +104,9 @@ public final class ElectionCalls {
                 .build();
     }
 
-    /** Gives the leader another value, while he leads. */
+    /**
+ * Updates the leader's value, if it is still the leader.
+ */
     public CompletableFuture<Reply<ProclaimResponse>> proclaim(
             ProclaimRequest request, Asker asker) {
         if (!request.hasLeader()) {
@@ -128,7 +132,9 @@ public final class ElectionCalls {
                 && succeeded;
     }
 
-    /** Tells who leads now. */
+    /**
+ * Returns the current leader.
+ */
     public CompletableFuture<Reply<LeaderResponse>> leader(LeaderRequest request, Asker asker) {
         Supplier<Reply<LeaderResponse>> look = () -> leader(queues.first(bytes(request.getName())));
         return guard.upToDate(
@@ -144,7 +150,9 @@ public final class ElectionCalls {
                 .orElse(Reply.failed(EtcdError.NOBODY_ELECTED));
     }
 
-    /** Gives the office back; no matter whether it was lost before. */
+    /**
+ * Gives up leadership; succeeds even if it was already lost.
+ */
     public CompletableFuture<Reply<ResignResponse>> resign(ResignRequest request, Asker asker) {
         if (!request.hasLeader()) {
             return failed(EtcdError.NO_LEADER_FIELD);

@@ -4,7 +4,9 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.Reply;
 import turtlelab.node.replica.Outcome;
 
-/** Failed writes of locks and elections, as etcd tells them. */
+/**
+ * A mapper from failed lock and election writes to etcd's errors.
+ */
 final class Errors {
     private Errors() {}
 
@@ -15,7 +17,9 @@ final class Errors {
         };
     }
 
-    /** Some arrive as unknown errors, since etcd passes those of its own client on. */
+    /**
+ * Some get the code UNKNOWN, since etcd passes on the errors of its embedded client.
+ */
     static EtcdError of(EtcdError error) {
         return switch (error) {
             case LEASE_NOT_FOUND -> EtcdError.NO_LEASE_FOR_LOCK;

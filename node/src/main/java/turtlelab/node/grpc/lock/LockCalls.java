@@ -22,8 +22,7 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 
 /**
- * The calls of etcd's Lock service. A lock taken without a lease hangs on one of a minute that is
- * kept alive while it waits, and by nobody from then on.
+ * The calls of etcd's Lock service. A lock requested without a lease gets a one-minute lease, which is kept alive only while the call waits.
  */
 public final class LockCalls {
     private final Guard guard;
@@ -36,7 +35,9 @@ public final class LockCalls {
         this.headers = new Headers(guard.replica());
     }
 
-    /** Waits until the lock is held; whoever goes away while waiting gives up his place. */
+    /**
+ * Waits until the lock is held. A client that disconnects leaves the queue.
+ */
     public StreamServer<LockRequest, LockResponse> lock() {
         return new WaitingCall<>(
                 "lock",
@@ -68,7 +69,9 @@ public final class LockCalls {
         }
     }
 
-    /** Deletes the key of a lock, whoever's it is. */
+    /**
+ * Deletes the key of a lock, regardless of its owner.
+ */
     public CompletableFuture<Reply<UnlockResponse>> unlock(UnlockRequest request, Asker asker) {
         var key = Bytes.wrap(request.getKey().toByteArray());
         if (key.isEmpty()) {

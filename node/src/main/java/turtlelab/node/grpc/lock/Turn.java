@@ -5,11 +5,15 @@ import turtlelab.node.lease.queue.Entry;
 import turtlelab.node.lease.queue.Queues;
 import turtlelab.node.lease.queue.Waiter;
 
-/** Waiting for one's turn on behalf of a client who may go away. */
+/**
+ * A cancellable wait for a lock or an election.
+ */
 final class Turn {
     private Turn() {}
 
-    /** As {@link Queues#awaitTurn}; a client who has gone gives his place up. */
+    /**
+ * Like {@link Queues#awaitTurn}, but leaves the queue if the client disconnects.
+ */
     static OptionalLong await(Queues queues, Entry.Taken entry, Waiter waiter)
             throws InterruptedException {
         try {

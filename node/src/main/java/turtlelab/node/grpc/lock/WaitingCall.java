@@ -16,8 +16,7 @@ import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.Demand;
 
 /**
- * Serves calls of one request that may wait for ever: each on a virtual thread of its own, whose
- * waits end when the client has gone.
+ * A server for single-request calls that may block indefinitely. Each runs on its own virtual thread, whose waits are cancelled when the client disconnects.
  */
 final class WaitingCall<Q, A> implements StreamServer<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(WaitingCall.class);
@@ -33,7 +32,9 @@ final class WaitingCall<Q, A> implements StreamServer<Q, A> {
     private final Answering<Q, A> answering;
     private final Semaphore free = new Semaphore(MOST);
 
-    /** Who answers, and ends the call. */
+    /**
+ * A handler that responds and ends the call.
+ */
     interface Answering<Q, A> {
         void answer(Q request, Client<A> client) throws InterruptedException;
     }
@@ -50,7 +51,9 @@ final class WaitingCall<Q, A> implements StreamServer<Q, A> {
         return new Call(caller, guard.asker(headers).lasting());
     }
 
-    /** The client's end, for the thread that answers it. */
+    /**
+ * The handler's view of the client.
+ */
     static final class Client<A> {
         private final Caller<A> caller;
         private final Asker asker;
@@ -65,23 +68,29 @@ final class WaitingCall<Q, A> implements StreamServer<Q, A> {
             return asker;
         }
 
-        /** Who waits for this client; sent away when the client has gone. */
+        /**
+ * The call's waiter, which is cancelled when the client disconnects.
+ */
         Waiter waiter() {
             return waiter;
         }
 
-        /** Sends one of several answers as soon as the client takes it. */
+        /**
+ * Sends one of several responses, waiting until the client is ready.
+ */
         void send(A answer) throws InterruptedException {
             if (!caller.isReady()) {
                 while (!caller.isReady()) {
                     waiter.await(LOOK);
                 }
-                waiter.wake(); // What woke him may have been news.
+                waiter.wake(); // The consumed wakeup may have signalled a key change.
             }
             caller.send(answer);
         }
 
-        /** Sends the only answer. */
+        /**
+ * Sends the only response and ends the call.
+ */
         void finish(A answer) {
             caller.send(answer);
             caller.end();
@@ -110,7 +119,7 @@ final class WaitingCall<Q, A> implements StreamServer<Q, A> {
             }
             asked = true;
             Thread.ofVirtual().name(name).start(() -> run(request));
-            caller.ask(1); // None may come; but only who reads on notices that the client has gone.
+            caller.ask(1); // None is expected, but only a read detects a disconnect.
         }
 
         @Override
@@ -139,9 +148,9 @@ final class WaitingCall<Q, A> implements StreamServer<Q, A> {
                     answering.answer(request, client);
                 }
             } catch (InterruptedException _) {
-                caller.end(); // The client has gone, or the node closes.
+                caller.end(); // The client disconnected, or the node is stopping.
             } catch (RuntimeException bug) {
-                LOG.error("{} failed by a bug", name, bug);
+                LOG.error("{} failed with an internal error", name, bug);
                 caller.fail(EtcdError.INTERNAL);
             } finally {
                 free.release();

@@ -18,11 +18,12 @@ import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
 /**
- * The Alarm call: lists, raises and disarms, all of it agreed upon. What etcd 3.4 ends its process
- * over (an unknown action, an alarm about nothing) is refused.
+ * The Alarm call, which lists, raises and disarms alarms through Raft. Requests that crash etcd 3.4 (an unknown action, an alarm of type NONE) are rejected.
  */
 final class AlarmCalls {
-    /** The library's enum knows the first two of etcd's three kinds only: numbers do. */
+    /**
+ * Alarm types are numbers here, since the library's enum has only two of etcd's three.
+ */
     private static final int ALL = 0;
 
     private final Replica replica;
@@ -46,7 +47,9 @@ final class AlarmCalls {
         };
     }
 
-    /** As etcd has it among the errors of Status. */
+    /**
+ * Formats an alarm as etcd does in the errors of Status.
+ */
     static String text(RaisedAlarm alarm) {
         return "memberID:%s alarm:%s "
                 .formatted(Long.toUnsignedString(alarm.member().value()), alarm.alarm());
@@ -75,7 +78,7 @@ final class AlarmCalls {
         return switch (outcome) {
             case Outcome.Applied(Result.Alarmed(var alarms), _, _) -> Reply.ok(message(alarms));
             case Outcome.Applied(var other, _, _) ->
-                    throw new IllegalStateException("an alarm was answered by " + other);
+                    throw new IllegalStateException("unexpected result of an alarm command: " + other);
             case Outcome.NotApplied(var reason) -> Reply.failed(EtcdError.of(reason));
             case Outcome.Unknown(var reason) -> Reply.failed(EtcdError.of(reason));
         };

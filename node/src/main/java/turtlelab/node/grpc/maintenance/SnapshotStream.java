@@ -20,10 +20,7 @@ import turtlelab.node.snapshot.SnapshotExport;
 import turtlelab.node.storage.ImageReader;
 
 /**
- * The Snapshot call: this member's whole state as a database of etcd, in pieces, and a SHA-256 of
- * all of them as the last piece. Works without a quorum and on learners. Each stream has a virtual
- * thread of its own, {@code snapshot-stream}, which reads only as fast as the client takes; who
- * takes nothing for a minute is given up, since the image holds disk space.
+ * The Snapshot call, which streams this member's state as an etcd database in chunks, followed by their SHA-256. Works without a quorum and on learners. Each stream runs on a virtual thread, {@code snapshot-stream}, at the client's pace. A client that reads nothing for a minute times out, since the snapshot pins disk space.
  */
 public final class SnapshotStream implements Conversation<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
@@ -44,7 +41,9 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
         this.caller = caller;
     }
 
-    /** Serves only so many at once, since each holds some pieces in memory. */
+    /**
+ * Limits concurrent streams, since each holds some chunks in memory.
+ */
     public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica) {
         var turns = new Semaphore(AT_ONCE, true);
         return (caller, _) -> new SnapshotStream(replica, turns, caller);
@@ -56,7 +55,9 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
         var _ = Thread.ofVirtual().name("snapshot-stream").start(this::runInTurn);
     }
 
-    /** No body is an empty request too, in the gateway. */
+    /**
+ * The gateway treats a missing body as an empty request.
+ */
     @Override
     public void halfClosed() {
         if (!asked) {
@@ -92,7 +93,7 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
         try {
             image = replica.upkeep().image().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
         } catch (Exception e) {
-            LOG.warn("no image of the state for a snapshot", e);
+            LOG.warn("failed to capture the state for a snapshot", e);
             caller.fail(EtcdError.TIMED_OUT);
             return;
         }
@@ -100,7 +101,7 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
             SnapshotExport.send(image, this::send);
             caller.end();
         } catch (ClosedChannelException _) {
-            LOG.debug("nobody waits for the rest of a snapshot");
+            LOG.debug("snapshot stream closed before it was complete");
         } catch (IOException | RuntimeException e) {
             LOG.error("a snapshot could not be read", e);
             caller.fail(EtcdError.INTERNAL);
@@ -121,7 +122,9 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
                 SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(blob).build());
     }
 
-    /** False when nobody waits for more. */
+    /**
+ * Returns false if the call has ended or timed out.
+ */
     private boolean awaitReady() throws InterruptedException {
         while (!over && !caller.isReady()) {
             if (!woken.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {

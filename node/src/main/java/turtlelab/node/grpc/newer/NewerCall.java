@@ -16,11 +16,10 @@ import java.util.List;
 public record NewerCall(String fullName, Descriptor request, Descriptor response) {
 
     /**
-     * Describes one.
-     *
-     * @param fields of the response, behind its header
-     * @param parts messages that those fields name
-     */
+ * Builds the descriptors.
+ * @param fields the response's fields after its header
+ * @param parts the message types that those fields use
+ */
     public static NewerCall of(
             String service,
             String name,
@@ -67,7 +66,7 @@ public record NewerCall(String fullName, Descriptor request, Descriptor response
         try {
             return FileDescriptor.buildFrom(file.build(), new FileDescriptor[] {etcds});
         } catch (DescriptorValidationException e) {
-            throw new IllegalArgumentException("wrong messages in " + file.getName(), e);
+            throw new IllegalArgumentException("invalid message descriptors in " + file.getName(), e);
         }
     }
 }

@@ -22,8 +22,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Asks nodes a bounded number of things, many at a time: puts, transactions and both kinds of
- * reads. Answers are not looked at; what counts is that the nodes had to give them.
+ * A load generator for the AOT training run: a bounded number of concurrent puts, transactions and both kinds of reads. Responses are ignored.
  */
 public final class Practice {
     private static final int AT_ONCE = 64;
@@ -41,10 +40,9 @@ public final class Practice {
     }
 
     /**
-     * Returns when so many requests were answered, or the time is over.
-     *
-     * @param clients where nodes listen for clients
-     */
+ * Returns when all requests have completed, or on timeout.
+ * @param clients the nodes' client addresses
+ */
     public static void run(List<InetSocketAddress> clients, int requests, Duration atMost)
             throws InterruptedException {
         var channels =
@@ -109,7 +107,9 @@ public final class Practice {
         ClientCalls.asyncUnaryCall(call, request, new ThenNext<>());
     }
 
-    /** Asks the next thing once this one is answered, well or badly. */
+    /**
+ * An observer that sends the next request when this one succeeds or fails.
+ */
     private final class ThenNext<A> implements StreamObserver<A> {
         @Override
         public void onNext(A answer) {}

@@ -1,4 +1,6 @@
-/** A client of this node's own gRPC port, for rehearsals only. */
+/**
+ * A gRPC client that is used only for the AOT training run.
+ */
 @NullMarked
 package turtlelab.node.grpc.practice;
 

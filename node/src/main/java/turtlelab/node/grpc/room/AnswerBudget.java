@@ -7,16 +7,17 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.front.room.Room;
 
 /**
- * Bounds what the answers to all clients hold together, from the moment they are read until they
- * are sent, so that many large ones cannot end the node. What is small is not counted: the number
- * of requests bounds it. Whoever waits for a turn holds nothing, so nobody waits for one who waits.
- * Any thread; nothing here blocks.
+ * A memory budget for all responses, from reading their data until they are sent, so that many large ones cannot exhaust the heap. Small responses are not counted: the number of requests bounds them. A waiting call holds no memory, so waiters cannot deadlock. Thread-safe and non-blocking.
  */
 public final class AnswerBudget {
-    /** What no answer has to ask for, in bytes. */
+    /**
+ * The response size that needs no reservation.
+ */
     static final int FREE_BYTES = 16 * 1024;
 
-    /** Not for each key anew. */
+    /**
+ * Memory is reserved in steps, not for each key.
+ */
     private static final int STEP_BYTES = 16 * 1024;
 
     private static final int MOST_WAITING = 1024;
@@ -25,25 +26,32 @@ public final class AnswerBudget {
     private final long patienceMillis;
 
     /**
-     * @param bytes what answers may hold together
-     * @param patience how long one may wait for its turns altogether
-     */
+ * 
+ * @param bytes the budget for all responses
+ * @param patience the total time that one call may wait for memory
+ */
     public AnswerBudget(long bytes, Duration patience) {
         this.room = new Room(bytes, MOST_WAITING);
         this.patienceMillis = patience.toMillis();
     }
 
-    /** For one call, with nothing in it. */
+    /**
+ * Returns an empty share for one call.
+ */
     public Share share() {
         return new Share();
     }
 
-    /** How much is taken now. */
+    /**
+ * The bytes currently reserved.
+ */
     long taken() {
         return room.taken();
     }
 
-    /** What the answer to one call holds. */
+    /**
+ * The memory reservation of one call's response.
+ */
     public final class Share implements Held {
         private long used;
         private long counted;
@@ -68,9 +76,8 @@ public final class AnswerBudget {
         }
 
         /**
-         * Gives everything back, for another attempt, and waits until there is more room than was
-         * found; false when none is to be expected.
-         */
+ * Releases everything and waits for a larger reservation, for a retry; completes with false if none is granted.
+ */
         public CompletableFuture<Boolean> turn() {
             long need;
             CompletableFuture<Boolean> end;

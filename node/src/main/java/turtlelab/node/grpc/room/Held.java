@@ -3,11 +3,12 @@ package turtlelab.node.grpc.room;
 import turtlelab.node.state.AnswerRoom;
 
 /**
- * The memory that an answer holds until it is sent; whoever sends it, or drops it, closes this.
- * Closing twice is closing once. Any thread.
+ * A reservation for a response's memory. The code that sends or discards the response closes it. Closing is idempotent. Thread-safe.
  */
 public interface Held extends AnswerRoom, AutoCloseable {
-    /** Of an answer that is small by its kind. */
+    /**
+ * No reservation, for responses that are always small.
+ */
     Held NOTHING =
             new Held() {
                 @Override

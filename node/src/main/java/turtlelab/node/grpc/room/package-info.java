@@ -1,4 +1,6 @@
-/** How much memory the answers to all clients may hold together. */
+/**
+ * The memory budget shared by all responses.
+ */
 @NullMarked
 package turtlelab.node.grpc.room;
 

@@ -9,18 +9,21 @@ import java.util.Objects;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * A message as it came: read, or no message of its kind. What a library's marshaller throws ends a
- * call as an "application error"; a client that sends nonsense is to be told that it does.
+ * A parsed request or a parse error. An exception from the marshaller would end the call with a generic "application error"; this type lets the client get a specific one.
  */
 sealed interface Incoming<Q extends Message> {
     record Read<Q extends Message>(Q message) implements Incoming<Q> {}
 
     record Unreadable<Q extends Message>(EtcdError why) implements Incoming<Q> {}
 
-    /** Any transaction that the API allows fits into it several times; the stack is finite. */
+    /**
+ * The recursion limit that protects the stack: several times the deepest valid transaction.
+ */
     int MOST_LEVELS = 1000;
 
-    /** A method that takes whatever comes. */
+    /**
+ * Wraps a method so that parse errors are delivered instead of thrown.
+ */
     static <Q extends Message, A> MethodDescriptor<Incoming<Q>, A> of(
             MethodDescriptor<Q, A> method) {
         var prototype =
@@ -38,11 +41,13 @@ sealed interface Incoming<Q extends Message> {
                 .build();
     }
 
-    /** Reads messages of one kind. */
+    /**
+ * A marshaller that parses messages of one type.
+ */
     record Reading<Q extends Message>(Q prototype)
             implements MethodDescriptor.Marshaller<Incoming<Q>> {
         @Override
-        @SuppressWarnings("unchecked") // A parser makes what its prototype is.
+        @SuppressWarnings("unchecked") // A parser returns its prototype's type.
         public Incoming<Q> parse(InputStream stream) {
             try {
                 var input = CodedInputStream.newInstance(stream);

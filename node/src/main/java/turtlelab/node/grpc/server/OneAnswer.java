@@ -3,12 +3,16 @@ package turtlelab.node.grpc.server;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.room.Held;
 
-/** What the answer to one call holds, until the call is over; that may be before there is one. */
+/**
+ * A holder that releases a response's memory when its call ends, even if the call ends first.
+ */
 final class OneAnswer {
     private @Nullable Held held;
     private boolean over;
 
-    /** There is an answer. */
+    /**
+ * Holds the reservation, or releases it if the call has ended.
+ */
     void holds(Held answer) {
         synchronized (this) {
             if (!over) {
@@ -19,7 +23,9 @@ final class OneAnswer {
         answer.close();
     }
 
-    /** The call has ended. */
+    /**
+ * Releases the reservation, because the call has ended.
+ */
     void isOver() {
         Held ended;
         synchronized (this) {

@@ -6,9 +6,7 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.Caller;
 
 /**
- * The streaming calls under way. When the server stops, each of them is told so, and so is whoever
- * comes while it stops: clients resume elsewhere what was ended with a reason, but give up what was
- * merely cut. Any thread.
+ * A registry of open streaming calls. On shutdown it fails them, and any new ones, with an explicit error: clients then resume on another member, but give up on a stream that is just cut. Thread-safe.
  */
 final class OpenStreams {
     private final Set<Caller<?>> open = ConcurrentHashMap.newKeySet();
@@ -16,30 +14,36 @@ final class OpenStreams {
     private volatile boolean stopping;
 
     /**
-     * @param most who comes when so many are under way is refused
-     */
+ * 
+ * @param most the number of open streams above which new ones are rejected
+ */
     OpenStreams(int most) {
         this.most = most;
     }
 
-    /** A call has begun. */
+    /**
+ * Registers a new call.
+ */
     void add(Caller<?> call) {
         open.add(call);
         if (open.size() > most) {
             call.fail(EtcdError.TOO_MANY_REQUESTS);
         }
-        if (stopping) { // Looked at after the call was noted, so that one of the two sees the
-            // other.
+        if (stopping) { // Checked after adding, so a concurrent stop() cannot miss the call.
             call.fail(EtcdError.STOPPED);
         }
     }
 
-    /** A call is over. */
+    /**
+ * Removes a finished call.
+ */
     void remove(Caller<?> call) {
         open.remove(call);
     }
 
-    /** Ends every call, those still to come too. */
+    /**
+ * Fails all current and future calls.
+ */
     void stop() {
         stopping = true;
         open.forEach(call -> call.fail(EtcdError.STOPPED));

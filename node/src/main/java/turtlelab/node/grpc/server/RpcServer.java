@@ -30,31 +30,37 @@ import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.replica.Replica;
 
 /**
- * The gRPC server of the client port: grpc-netty on two event loops, fed with connections by the
- * front. Requests run on the event loops, since none of them ever blocks.
+ * The gRPC server of the client port: grpc-netty on two event loops, fed by the connection multiplexer. Requests run on the event loops, since none of them ever blocks.
  */
 public final class RpcServer implements AutoCloseable {
 
-    /** Of the heap for each streaming call: several times what one takes that is silent. */
+    /**
+ * The heap budget per streaming call: several times what an idle one uses.
+ */
     private static final int STREAM_BYTES = 16 * 1024;
 
-    /** Room for any token. Each connection may hold so much before anybody can count it. */
+    /**
+ * Large enough for any token. Each connection may hold this much outside any budget.
+ */
     private static final int METADATA_BYTES = 64 * 1024;
 
-    /** A connection on which more calls are given up within those seconds is closed. */
+    /**
+ * A connection with more stream resets within {@link #RESETS_SECONDS} is closed.
+ */
     private static final int MOST_RESETS = 10_000;
 
     private static final int RESETS_SECONDS = 30;
     private static final long MOST_HEAP = 1L << 40;
     private static final int STOP_MILLIS = 150;
 
-    /** For thousands of streams to hear why they end; most servers stop at once. */
+    /**
+ * Time to send the final status to thousands of streams; most servers stop at once.
+ */
     private static final int FAREWELL_MILLIS = 400;
 
     /**
-     * What clients do wrong is told to them, not, with a stack trace, to our log. Kept, because a
-     * logger that nobody holds forgets its level.
-     */
+ * Library loggers, silenced so that client errors leave no stack traces in the log. Referenced here because a garbage-collected logger loses its level.
+ */
     private static final List<Logger> LIBRARY =
             List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
@@ -81,10 +87,9 @@ public final class RpcServer implements AutoCloseable {
     }
 
     /**
-     * Starts to serve the calls, and grpc.health.
-     *
-     * @param admission of requests, before they are read
-     */
+ * Starts serving the API and grpc.health.
+ * @param admission the limits applied before a request is read
+ */
     public static RpcServer start(V3Api api, Replica replica, Admission admission, PingRules pings)
             throws IOException {
         LIBRARY.forEach(logger -> logger.setLevel(Level.SEVERE));
@@ -121,22 +126,30 @@ public final class RpcServer implements AutoCloseable {
         return new RpcServer(handoff, loops, server, streams, traffic, admission.room());
     }
 
-    /** Where the front hands HTTP/2 connections in. */
+    /**
+ * The receiver for HTTP/2 connections from the multiplexer.
+ */
     public Receiver receiver() {
         return handoff;
     }
 
-    /** What came from clients and went to them. */
+    /**
+ * The counters of bytes received and sent.
+ */
     public Traffic traffic() {
         return traffic;
     }
 
-    /** What its requests hold, with those that come to the same port in other ways. */
+    /**
+ * The request memory budget, shared with the port's other protocols.
+ */
     public RequestRoom requests() {
         return requests;
     }
 
-    /** Runs a short task again and again on one of the event loops, until this server closes. */
+    /**
+ * Runs a short task periodically on an event loop, until this server closes.
+ */
     public void repeat(Duration period, Runnable task) {
         var nanos = period.toNanos();
         var _ = loops.scheduleAtFixedRate(task, nanos, nanos, TimeUnit.NANOSECONDS);

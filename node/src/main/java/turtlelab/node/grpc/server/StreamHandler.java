@@ -11,18 +11,16 @@ import turtlelab.node.grpc.stream.Conversation;
 import turtlelab.node.grpc.stream.StreamingRpc;
 
 /**
- * Serves one {@link StreamingRpc} over gRPC without a thread of its own: the client is heard on its
- * connection's event loop, answers are sent by whoever has them.
+ * A gRPC handler for one {@link StreamingRpc}, with no thread of its own: requests arrive on the connection's event loop, and any thread may send responses.
  */
 final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Incoming<Q>, A> {
     private final StreamingRpc<Q, A> rpc;
     private final OpenStreams open;
 
     /**
-     * A handler of one call.
-     *
-     * @param open every call under way is noted there
-     */
+ * Creates a handler.
+ * @param open the registry of open calls
+ */
     StreamHandler(StreamingRpc<Q, A> rpc, OpenStreams open) {
         this.rpc = rpc;
         this.open = open;
@@ -37,7 +35,9 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
         return new Hearing<>(conversation, () -> open.remove(conversation));
     }
 
-    /** Called by one thread at a time: {@link StreamingRpc#open} sees to it. */
+    /**
+ * The sink of a gRPC call. {@link StreamingRpc#open} ensures one calling thread at a time.
+ */
     private static final class Client<A> implements Caller<A> {
         private final ServerCall<?, A> call;
         private boolean begun;

@@ -4,7 +4,9 @@ import io.grpc.Metadata;
 import io.grpc.ServerStreamTracer;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Bytes of gRPC messages, to and from all clients together, since the start. Any thread. */
+/**
+ * Counters of all gRPC message bytes received and sent since startup. Thread-safe.
+ */
 public final class Traffic extends ServerStreamTracer.Factory {
     private final LongAdder received = new LongAdder();
     private final LongAdder sent = new LongAdder();
@@ -21,7 +23,9 @@ public final class Traffic extends ServerStreamTracer.Factory {
                 }
             };
 
-    /** The same for all: it keeps nothing of a call. */
+    /**
+ * All calls share one stateless tracer.
+ */
     @Override
     public ServerStreamTracer newServerStreamTracer(String method, Metadata headers) {
         return counting;

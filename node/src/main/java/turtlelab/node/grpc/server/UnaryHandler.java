@@ -13,8 +13,7 @@ import turtlelab.node.grpc.stream.LeaderRequired;
 import turtlelab.node.replica.Replica;
 
 /**
- * Serves one {@link Rpc} over gRPC without a thread of its own: the request is handled on the
- * connection's event loop, the answer is sent by whoever completes the future.
+ * A gRPC handler for one {@link Rpc}, with no thread of its own: the request is handled on the connection's event loop, and the thread that completes the future sends the response.
  */
 final class UnaryHandler<Q extends Message, A extends Message>
         implements ServerCallHandler<Incoming<Q>, A> {
@@ -77,7 +76,7 @@ final class UnaryHandler<Q extends Message, A extends Message>
         @Override
         public void onHalfClose() {
             var whole = request;
-            request = null; // While it waits for its answer, only what was made of it is held.
+            request = null; // Do not retain the message while the call is pending.
             if (whole == null) {
                 refuse("Half-closed without a request");
             } else if (!closed) {
@@ -92,7 +91,9 @@ final class UnaryHandler<Q extends Message, A extends Message>
             answer(call, reply);
         }
 
-        /** The client has all of it. */
+        /**
+ * The response has been fully sent.
+ */
         @Override
         public void onComplete() {
             sending.isOver();

@@ -3,29 +3,29 @@ package turtlelab.node.grpc.stream;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * The client's end of a streaming call, as the server's side sees it. Safe from any thread; nothing
- * here blocks. After {@link #end} or {@link #fail}, or when the client has gone, everything is
- * ignored.
+ * The sink for the responses of a streaming call. Thread-safe and non-blocking. All calls are ignored after {@link #end}, {@link #fail} or a disconnect.
  */
 public interface Caller<A> {
     /**
-     * Sends an answer. It is kept in memory until the client takes it, so who may send much asks
-     * {@link #isReady} before.
-     */
+ * Sends a response. It is buffered until the client reads it, so check {@link #isReady} before sending many.
+ */
     void send(A answer);
 
     /**
-     * Whether little is waiting to be taken. After a no, {@link Conversation#ready} tells when to
-     * go on.
-     */
+ * Whether the send buffer has space. If not, {@link Conversation#ready} signals when it has.
+ */
     boolean isReady();
 
-    /** Lets so many more requests come; the first one comes unasked. */
+    /**
+ * Allows this many more requests to be delivered; the first is delivered automatically.
+ */
     void ask(int requests);
 
     /** Ends the call with success. */
     void end();
 
-    /** Ends the call with a refusal. */
+    /**
+ * Ends the call with an error.
+ */
     void fail(EtcdError error);
 }

@@ -3,26 +3,37 @@ package turtlelab.node.grpc.stream;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * The server's side of one streaming call: what it is told by the carrier, one thing at a time, on
- * a thread that must not be blocked.
+ * A listener for the events of one streaming call. The transport delivers them one at a time, on a thread that must not be blocked.
  */
 public interface Conversation<Q> {
-    /** A request, in the order sent. The next one comes when {@link Caller#ask asked} for. */
+    /**
+ * Receives a request, in order. The next one is delivered after {@link Caller#ask}.
+ */
     void request(Q request);
 
-    /** Something came that is no request. */
+    /**
+ * Called for a message that cannot be parsed.
+ */
     default void unreadable(EtcdError why) {}
 
-    /** The client will send no more requests; it may well wait for more answers. */
+    /**
+ * The client will send no more requests, but may still expect responses.
+ */
     void halfClosed();
 
-    /** The client has taken what was sent: {@link Caller#isReady} again. May come unasked. */
+    /**
+ * Called when {@link Caller#isReady} is true again; may be spurious.
+ */
     default void ready() {}
 
-    /** The call is over, whoever ended it. Told once, and nothing after it. */
+    /**
+ * Called once, as the last event, when either side has ended the call.
+ */
     default void closed() {}
 
-    /** A conversation in which there is nothing to say. */
+    /**
+ * Returns a listener that ignores all events.
+ */
     static <Q> Conversation<Q> over() {
         return new Conversation<>() {
             @Override

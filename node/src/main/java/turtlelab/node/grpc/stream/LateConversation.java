@@ -8,8 +8,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * A conversation whose server may come later than the client. Until then there is little to keep:
- * the first request, for the next one comes when it is asked for, and how it ended.
+ * A stream listener that buffers events until its delegate is set. The buffer is small: only the first request, since later ones must be requested, and the end of the call.
  */
 public final class LateConversation<Q> implements Conversation<Q> {
     private final Runnable over;
@@ -17,13 +16,16 @@ public final class LateConversation<Q> implements Conversation<Q> {
     private @Nullable Conversation<Q> server;
 
     /**
-     * @param over is told the end
-     */
+ * 
+ * @param over called when the call closes
+ */
     public LateConversation(Runnable over) {
         this.over = over;
     }
 
-    /** The server has come. */
+    /**
+ * Sets the delegate and replays the buffered events.
+ */
     public synchronized void begin(Conversation<Q> opened) {
         server = opened;
         kept.forEach(told -> told.accept(opened));
@@ -56,7 +58,7 @@ public final class LateConversation<Q> implements Conversation<Q> {
     @Override
     public void ready() {
         var now = now();
-        if (now != null) { // Who comes later asks by himself.
+        if (now != null) { // A later delegate checks readiness itself.
             now.ready();
         }
     }
@@ -71,7 +73,9 @@ public final class LateConversation<Q> implements Conversation<Q> {
         return server;
     }
 
-    /** The server will not come. */
+    /**
+ * Fails a call whose delegate could not be opened.
+ */
     public static @Nullable Void fail(Caller<?> caller, Throwable bug) {
         LoggerFactory.getLogger(LateConversation.class).error("a stream could not be opened", bug);
         caller.fail(EtcdError.INTERNAL);

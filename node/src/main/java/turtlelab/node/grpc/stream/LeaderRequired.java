@@ -7,12 +7,12 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.replica.Replica;
 
 /**
- * Ends the streams of clients that would rather be refused than wait behind a partition: those that
- * sent {@code hasleader: true}. As in etcd such a stream is refused without a leader, and ended
- * when none was known for three election timeouts.
+ * A filter for streams that sent {@code hasleader: true}. As in etcd, such a stream is rejected if there is no leader, and failed after three election timeouts without one.
  */
 public final class LeaderRequired {
-    /** Clients that would rather be refused than wait for a leader say so. */
+    /**
+ * The header by which a client asks to fail instead of waiting for a leader.
+ */
     public static final Metadata.Key<String> HEADER =
             Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER);
 
@@ -26,7 +26,9 @@ public final class LeaderRequired {
         this.replica = replica;
     }
 
-    /** The same call, with this guard before it. */
+    /**
+ * Applies this filter to a stream.
+ */
     public <Q, A> StreamServer<Q, A> before(StreamServer<Q, A> server) {
         return (caller, headers) -> {
             if (!"true".equals(headers.get(HEADER))) {

@@ -8,9 +8,7 @@ import turtlelab.node.grpc.CallCounter;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * A call under way, between its carrier and its server. Keeps the promises of {@link Caller} and
- * {@link Conversation} for both: sends from several threads go one by one, nothing is sent after
- * the end, the end is told and counted once, and a bug ends the call instead of the carrier.
+ * An open streaming call, between its transport and its server. It enforces the contracts of {@link Caller} and {@link Conversation}: sends are serialized, nothing is sent after the end, the end is reported and counted once, and an exception fails the call instead of the transport.
  */
 public final class OpenCall<Q, A> implements Conversation<Q>, Caller<A> {
     private static final Logger LOG = LoggerFactory.getLogger(OpenCall.class);
@@ -110,7 +108,7 @@ public final class OpenCall<Q, A> implements Conversation<Q>, Caller<A> {
         try {
             step.run();
         } catch (RuntimeException e) {
-            LOG.error("{} failed by a bug", name, e);
+            LOG.error("{} failed with an internal error", name, e);
             fail(EtcdError.INTERNAL);
         }
     }

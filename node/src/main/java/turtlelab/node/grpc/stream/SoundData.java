@@ -10,8 +10,7 @@ import turtlelab.node.replica.upkeep.Soundness;
 import turtlelab.node.state.auth.Asker;
 
 /**
- * Keeps a member's data from clients while they are known to be wrong, in the words that etcd has
- * for a corrupt cluster. After a start, until that is known, whoever asks waits.
+ * A filter that fails calls with etcd's "corrupt cluster" error while this member's data is known to be corrupt. After a start, calls wait for the initial check.
  */
 public final class SoundData {
 
@@ -22,7 +21,9 @@ public final class SoundData {
         this.soundness = soundness;
     }
 
-    /** The same call, with this guard before it. */
+    /**
+ * Applies this filter to a unary call.
+ */
     public <Q, A> UsersCall<Q, A> beforeUnary(UsersCall<Q, A> call) {
         return (request, asker) ->
                 soundness.isOpen()
@@ -37,7 +38,9 @@ public final class SoundData {
                 : call.answer(request, asker);
     }
 
-    /** The same stream, with this guard before it. */
+    /**
+ * Applies this filter to a stream.
+ */
     public <Q, A> StreamServer<Q, A> before(StreamServer<Q, A> server) {
         return (caller, headers) -> {
             var conversation = new LateConversation<Q>(() -> callers.remove(caller));
@@ -63,7 +66,9 @@ public final class SoundData {
         };
     }
 
-    /** Ends what was begun before it was known. Now and then, by one thread. */
+    /**
+ * Fails streams opened before corruption was detected. Called periodically by one thread.
+ */
     public void tick() {
         if (soundness.isWrong()) {
             callers.forEach(caller -> caller.fail(EtcdError.CORRUPT));

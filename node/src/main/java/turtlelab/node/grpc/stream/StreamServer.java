@@ -2,7 +2,9 @@ package turtlelab.node.grpc.stream;
 
 import io.grpc.Metadata;
 
-/** Who answers a streaming call. */
+/**
+ * A handler that opens streaming calls.
+ */
 @FunctionalInterface
 public interface StreamServer<Q, A> {
     /**

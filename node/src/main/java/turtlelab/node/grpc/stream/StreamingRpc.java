@@ -7,11 +7,10 @@ import java.util.function.Function;
 import turtlelab.node.grpc.CallCounter;
 
 /**
- * One streaming call of the v3 API, told once for gRPC, gateway and metrics.
- *
+ * A streaming call of the v3 API, defined once for gRPC, the gateway and metrics.
  * @param method names, message types, and whether the client may send many requests
- * @param path where the JSON gateway has it, below {@code /v3}, such as {@code /watch}
- * @param readable an answer as etcd's message, for the gateway
+ * @param path the JSON gateway's path below {@code /v3}, such as {@code /watch}
+ * @param readable converts a response to etcd's message, for the gateway
  */
 public record StreamingRpc<Q extends Message, A>(
         MethodDescriptor<Q, A> method,
@@ -20,7 +19,9 @@ public record StreamingRpc<Q extends Message, A>(
         Function<A, ? extends Message> readable,
         CallCounter counter) {
 
-    /** A call that is answered in etcd's messages. */
+    /**
+ * A call whose responses are etcd's protobuf messages.
+ */
     public static <Q extends Message, A extends Message> StreamingRpc<Q, A> of(
             MethodDescriptor<Q, A> method, String path, StreamServer<Q, A> server) {
         return new StreamingRpc<>(method, path, server, Function.identity(), new CallCounter());
@@ -37,9 +38,8 @@ public record StreamingRpc<Q extends Message, A>(
     }
 
     /**
-     * Begins a call and counts it: whatever the server does wrong becomes an internal error, and
-     * the carrier is told nothing after the end.
-     */
+ * Opens and counts a call. Server exceptions become internal errors, and nothing reaches the transport after the end.
+ */
     public OpenCall<Q, A> open(Caller<A> carrier, Metadata headers) {
         counter.start();
         var call = new OpenCall<Q, A>(method.getFullMethodName(), carrier, counter);

@@ -1,6 +1,5 @@
 /**
- * The seam for calls whose answers are a stream: what such a call is, and what it may expect of
- * whoever carries it (gRPC, chunked JSON or a WebSocket).
+ * Streaming calls, independent of their transport (gRPC, chunked JSON or WebSocket).
  */
 @NullMarked
 package turtlelab.node.grpc.stream;

@@ -24,7 +24,9 @@ import turtlelab.node.watch.Watches;
 
 /** etcd's Watch service: one call is a stream of many watches. */
 public final class WatchCalls {
-    /** Requests that a client may send before the first is answered. */
+    /**
+ * The number of requests that may be outstanding on a stream.
+ */
     private static final int AHEAD = 16;
 
     private static final int WATCH_ID_FIELD = 7;
@@ -36,17 +38,18 @@ public final class WatchCalls {
     private final WatchWriter writer;
 
     /**
-     * The service.
-     *
-     * @param fragmentBytes the size above which an answer is split, where a client wants that
-     */
+ * Creates the service.
+ * @param fragmentBytes the size above which a response is fragmented, if the client allows it
+ */
     public WatchCalls(Guard guard, Watches watches, int fragmentBytes) {
         this.guard = guard;
         this.watches = watches;
         this.writer = new WatchWriter(new Headers(guard.replica()), fragmentBytes);
     }
 
-    /** The call as etcd has it, its answers in our own form. */
+    /**
+ * etcd's Watch method, with pre-encoded responses.
+ */
     public static MethodDescriptor<WatchRequest, WatchReply> method() {
         var etcds = WatchGrpc.getWatchMethod();
         return etcds.toBuilder(etcds.getRequestMarshaller(), WatchReply.MARSHALLER).build();
@@ -58,7 +61,9 @@ public final class WatchCalls {
         return new Talk(watches.open(new Client(caller)), it -> judged(it, headers));
     }
 
-    /** Once, as in etcd: a watch that stands goes on when the right to it goes. */
+    /**
+ * Checks permission only on creation, as etcd does: a watch outlives a revoked permission.
+ */
     private StreamRequest judged(StreamRequest.Create wanted, Metadata headers) {
         return guard.replica()
                 .state()
@@ -91,7 +96,9 @@ public final class WatchCalls {
         }
     }
 
-    /** As in etcd a half-closed stream goes on: its client only listens from then on. */
+    /**
+ * The listener of a watch stream. As in etcd, events continue after a half-close.
+ */
     private record Talk(WatchStream stream, Function<StreamRequest.Create, StreamRequest> judge)
             implements Conversation<WatchRequest> {
         @Override

@@ -13,16 +13,15 @@ import java.util.Arrays;
 import java.util.Objects;
 
 /**
- * A WatchResponse that is mostly written already: what all watches are told alike is shared between
- * their replies, only the watch's id comes behind it. (Protobuf does not care for the order of
- * fields.)
- *
- * @param shared the message without the id; not to be changed
- * @param watchId 0 is not written, as in any message of proto3
+ * A pre-encoded WatchResponse. Watches that get the same events share the bytes, and only the watch ID is appended, since protobuf accepts fields in any order.
+ * @param shared the message without the ID; must not be modified
+ * @param watchId 0 is not written, as in any proto3 message
  */
-@SuppressWarnings("ArrayRecordComponent") // Shared by thousands, so nobody may copy it.
+@SuppressWarnings("ArrayRecordComponent") // Shared by thousands of watches, so never copied.
 public record WatchReply(byte[] shared, long watchId) {
-    /** How it goes into gRPC's frames. */
+    /**
+ * The marshaller that writes replies into gRPC frames.
+ */
     static final MethodDescriptor.Marshaller<WatchReply> MARSHALLER =
             new MethodDescriptor.Marshaller<>() {
                 @Override
@@ -42,12 +41,14 @@ public record WatchReply(byte[] shared, long watchId) {
         return new WatchReply(message.toByteArray(), 0);
     }
 
-    /** As etcd's message, for those who do not speak protobuf. */
+    /**
+ * Decodes the reply into etcd's message, for the JSON gateway.
+ */
     public WatchResponse readable() {
         try {
             return WatchResponse.newBuilder().mergeFrom(shared).setWatchId(id()).build();
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("an own message that cannot be read", e);
+            throw new IllegalStateException("cannot parse a pre-encoded watch response", e);
         }
     }
 
@@ -66,7 +67,7 @@ public record WatchReply(byte[] shared, long watchId) {
             out.writeInt64(number, watchId);
             out.flush();
         } catch (IOException e) {
-            throw new IllegalStateException("an array that is too short", e);
+            throw new IllegalStateException("cannot encode the watch ID", e);
         }
         return field;
     }
@@ -83,7 +84,9 @@ public record WatchReply(byte[] shared, long watchId) {
         return Objects.hash(Arrays.hashCode(shared), watchId);
     }
 
-    /** Two arrays, one behind the other. */
+    /**
+ * A stream over two concatenated arrays.
+ */
     private static final class Written extends InputStream implements KnownLength, Drainable {
         private final byte[] first;
         private final byte[] second;

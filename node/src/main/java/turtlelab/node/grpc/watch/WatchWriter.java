@@ -15,7 +15,9 @@ import turtlelab.node.state.kv.KvView.Event;
 import turtlelab.node.watch.Batch;
 import turtlelab.node.watch.WatchAnswer;
 
-/** Writes answers as etcd's messages. */
+/**
+ * An encoder of watch responses as etcd's messages.
+ */
 final class WatchWriter {
     /** {@code fragment = true}, which the library's older messages lack. */
     private static final UnknownFieldSet MORE =
@@ -29,10 +31,9 @@ final class WatchWriter {
     private final int fragmentBytes;
 
     /**
-     * A writer.
-     *
-     * @param fragmentBytes the size above which an answer is split, where the watch wants that
-     */
+ * Creates a writer.
+ * @param fragmentBytes the size above which a response is fragmented, if the watch allows it
+ */
     WatchWriter(Headers headers, int fragmentBytes) {
         this.headers = headers;
         this.fragmentBytes = fragmentBytes;
@@ -64,9 +65,8 @@ final class WatchWriter {
     }
 
     /**
-     * Event after event, measured first and then written: a single revision may hold most of what
-     * the heap can, and is not to be held as messages, too.
-     */
+ * Measures and then encodes one event at a time: a single revision may fill most of the heap, so it must not also be held as protobuf messages.
+ */
     private byte[] wire(Batch batch) {
         var head = at(batch.revision()).build();
         var size = head.getSerializedSize();

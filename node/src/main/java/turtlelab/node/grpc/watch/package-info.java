@@ -1,4 +1,6 @@
-/** etcd's Watch service: its messages to streams of watches and back, each event written once. */
+/**
+ * etcd's Watch service: maps its messages to and from watch streams, encoding each event once.
+ */
 @NullMarked
 package turtlelab.node.grpc.watch;
 

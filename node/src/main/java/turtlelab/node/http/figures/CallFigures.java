@@ -10,7 +10,9 @@ import java.util.stream.Stream;
 import turtlelab.node.grpc.CallCounter;
 import turtlelab.node.grpc.V3Api;
 
-/** The calls of the v3 API, over gRPC and over the gateway, as grpc-prometheus tells them. */
+/**
+ * Metrics of v3 RPCs, over gRPC and the gateway, in the format of grpc-prometheus.
+ */
 public final class CallFigures {
     private static final String[] LABELS = {"grpc_type", "grpc_service", "grpc_method"};
 
@@ -28,7 +30,9 @@ public final class CallFigures {
                         .toList();
     }
 
-    /** What is counted of a call, unary or streaming. */
+    /**
+ * A unary or streaming method and its counters.
+ */
     private record Call(MethodDescriptor<?, ?> method, CallCounter counter) {
         String[] labels(String... more) {
             var type =
@@ -45,7 +49,9 @@ public final class CallFigures {
         }
     }
 
-    /** Adds them. */
+    /**
+ * Registers the metrics.
+ */
     public void add() {
         each(
                 "grpc_server_started_total",

@@ -4,8 +4,7 @@ import java.math.BigDecimal;
 import java.util.stream.Collectors;
 
 /**
- * Numbers of a page of figures as Go writes them: {@code 1} for {@code 1.0}, {@code 2.5e+07} for
- * {@code 2.5E7}. Scripts grep for such lines, and Prometheus compares the label {@code le} as text.
+ * A formatter that writes metric values as Go does: {@code 1} for {@code 1.0}, {@code 2.5e+07} for {@code 2.5E7}. Scripts grep for such lines, and Prometheus compares the label {@code le} as text.
  */
 final class GoNumbers {
     private static final String BOUND = "le=\"";
@@ -14,7 +13,9 @@ final class GoNumbers {
 
     private GoNumbers() {}
 
-    /** A page in Prometheus' text form, with all values and bounds of buckets written anew. */
+    /**
+ * Reformats all values and bucket bounds of a page in the Prometheus text format.
+ */
     static String in(String page) {
         return page.lines()
                 .map(line -> line.startsWith("#") ? line : sample(line))

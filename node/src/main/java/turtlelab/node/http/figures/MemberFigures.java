@@ -5,7 +5,9 @@ import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.replica.Replica;
 
-/** This member's part in the cluster: its role, its identity, the log, its leases. */
+/**
+ * Metrics of this member: role, identity, log progress and leases.
+ */
 public final class MemberFigures {
     private final Page page;
     private final Replica replica;
@@ -15,7 +17,9 @@ public final class MemberFigures {
         this.replica = replica;
     }
 
-    /** Adds role and identity, and how far the log is. */
+    /**
+ * Registers the role, identity and log metrics.
+ */
     public void add() {
         role();
         identity();
@@ -68,7 +72,9 @@ public final class MemberFigures {
         return version.replaceFirst("^(\\d+\\.\\d+)\\..*", "$1");
     }
 
-    /** Adds those of the leases. */
+    /**
+ * Registers the lease metrics.
+ */
     public void of(Lessor lessor) {
         page.counter(
                 "etcd_debugging_lease_granted_total",

@@ -9,7 +9,9 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** What the operating system says about this process; zero where it does not say. */
+/**
+ * The operating system's statistics for this process; zero where unavailable.
+ */
 final class OwnProcess {
     private static final Path STATUS = Path.of("/proc/self/status");
     private static final double NANOS = 1e9;
@@ -40,11 +42,13 @@ final class OwnProcess {
                             .orElse(0)
                     * (double) KIBI;
         } catch (IOException _) {
-            return 0; // The file is the kernel's; what it does not tell is not known.
+            return 0; // The kernel does not provide the value.
         }
     }
 
-    /** As Go's library has it: without a limit all that 64 bits can address. */
+    /**
+ * The address space limit; 2^64 if unlimited, as in Go's client library.
+ */
     static double mostVirtualBytes() {
         if (!Files.isReadable(LIMITS)) {
             return 0;

@@ -19,14 +19,15 @@ import java.util.regex.Pattern;
 import turtlelab.node.base.Durations;
 
 /**
- * The page {@code /metrics}: figures under etcd's names, with its help texts, read when they are
- * asked for.
+ * The {@code /metrics} endpoint: metrics with etcd's names and help texts, read at scrape time.
  */
 public final class Page {
     private static final PrometheusTextFormatWriter WRITER =
             PrometheusTextFormatWriter.builder().setIncludeCreatedTimestamps(false).build();
 
-    /** Counters whose names etcd left without the ending that the library insists on. */
+    /**
+ * Counters whose etcd names lack the {@code _total} suffix that the library adds.
+ */
     private static final Pattern UNENDED =
             Pattern.compile(
                     "\\b(etcd_server_(?:health_success|health_failures|learner_promote_successes))"
@@ -34,12 +35,16 @@ public final class Page {
 
     private final PrometheusRegistry registry;
 
-    /** A page of all that is in the registry. */
+    /**
+ * Exposes everything in the registry.
+ */
     public Page(PrometheusRegistry registry) {
         this.registry = registry;
     }
 
-    /** A value that goes up and down. */
+    /**
+ * Registers a gauge.
+ */
     public void gauge(String name, String help, DoubleSupplier value) {
         GaugeWithCallback.builder()
                 .name(name)
@@ -48,12 +53,16 @@ public final class Page {
                 .register(registry);
     }
 
-    /** A value that only grows. */
+    /**
+ * Registers a counter.
+ */
     public void counter(String name, String help, DoubleSupplier value) {
         counters(name, help, page -> page.call(value.getAsDouble()));
     }
 
-    /** Values that only grow, told apart by labels. */
+    /**
+ * Registers a counter with labels.
+ */
     public void counters(
             String name,
             String help,
@@ -67,7 +76,9 @@ public final class Page {
                 .register(registry);
     }
 
-    /** A word, told as the label of a value that is 1. */
+    /**
+ * Registers an info metric: a gauge of 1 with the text as its label.
+ */
     public void word(String name, String help, String label, Supplier<String> word) {
         GaugeWithCallback.builder()
                 .name(name)
@@ -77,12 +88,16 @@ public final class Page {
                 .register(registry);
     }
 
-    /** How long something took. */
+    /**
+ * Registers a histogram.
+ */
     public void durations(String name, String help, Durations durations) {
         durations(name, help, () -> durations);
     }
 
-    /** How long something took, counted anew when the state is replaced. */
+    /**
+ * Registers a histogram that is replaced together with the state.
+ */
     public void durations(String name, String help, Supplier<Durations> counted) {
         registry.register(
                 new Collector() {
@@ -104,7 +119,9 @@ public final class Page {
                 });
     }
 
-    /** The figures of these names in Prometheus' text form; without a name, all. */
+    /**
+ * Renders the named metrics in the Prometheus text format; all if the list is empty.
+ */
     public String text(List<String> names) throws IOException {
         var page = new ByteArrayOutputStream();
         Predicate<String> isWanted =

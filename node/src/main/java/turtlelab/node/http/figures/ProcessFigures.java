@@ -1,10 +1,14 @@
 package turtlelab.node.http.figures;
 
-/** This process, as Prometheus' Go library tells it. */
+/**
+ * Process metrics, as exported by the Prometheus Go client.
+ */
 public final class ProcessFigures {
     private ProcessFigures() {}
 
-    /** Adds them. */
+    /**
+ * Registers the metrics.
+ */
     public static void addTo(Page page) {
         page.gauge(
                 "process_resident_memory_bytes",

@@ -4,7 +4,9 @@ import java.util.function.DoubleSupplier;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.watch.Watches;
 
-/** The v3 key space and who watches it. */
+/**
+ * Metrics of the v3 key space and its watchers.
+ */
 public final class StoreFigures {
     private final Page page;
 
@@ -12,7 +14,9 @@ public final class StoreFigures {
         this.page = page;
     }
 
-    /** Adds the key space's. */
+    /**
+ * Registers the key space metrics.
+ */
     public void of(Replica replica) {
         sizes(replica);
         operations(replica);
@@ -48,14 +52,18 @@ public final class StoreFigures {
         both("txn", "txns", () -> replica.state().kv().counts().txns());
     }
 
-    /** etcd 3.4 tells them under their new names and under their old ones. */
+    /**
+ * etcd 3.4 exports these counters under both their new and their old names.
+ */
     private void both(String operation, String many, DoubleSupplier count) {
         var help = "Total number of " + many + " seen by this member.";
         page.counter("etcd_mvcc_" + operation + "_total", help, count);
         page.counter("etcd_debugging_mvcc_" + operation + "_total", help, count);
     }
 
-    /** Adds those of the watches. */
+    /**
+ * Registers the watch metrics.
+ */
     public void of(Watches watches) {
         page.gauge(
                 "etcd_debugging_mvcc_watcher_total",

@@ -1,4 +1,6 @@
-/** The page {@code /metrics}, group by group, under etcd's names. */
+/**
+ * The {@code /metrics} endpoint and its metric groups, under etcd's names.
+ */
 @NullMarked
 package turtlelab.node.http.figures;
 

@@ -1,7 +1,7 @@
 package turtlelab.node.http.gateway;
 
 /**
- * A request body that cannot be read as the message it should be; the text is meant for the client.
+ * Thrown when a request body cannot be parsed as the expected message. The text is sent to the client.
  */
 final class BadJson extends Exception {
     private static final long serialVersionUID = 1;

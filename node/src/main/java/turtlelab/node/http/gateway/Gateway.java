@@ -31,16 +31,19 @@ import turtlelab.node.http.gateway.socket.SocketCall;
 import turtlelab.node.http.gateway.socket.SocketRoutes;
 
 /**
- * The v3 API as JSON over HTTP: the same calls as over gRPC, under all prefixes that etcd's
- * releases have had. Requests run on virtual threads and wait there, with a bound.
+ * The JSON gateway: the v3 gRPC calls over HTTP, under every prefix that etcd releases have used. Requests block on virtual threads, with a timeout.
  */
 public final class Gateway {
-    /** Larger answers in bytes are written where they are made. */
+    /**
+ * Responses of more bytes are written directly instead of being buffered.
+ */
     private static final int MOST_BUFFERED = 64 * 1024;
 
     private static final List<String> PREFIXES = List.of("/v3", "/v3beta", "/v3alpha");
 
-    /** Where etcd 3.1 had some of the lease calls, and where etcd still has them too. */
+    /**
+ * Lease calls that etcd also serves under their 3.1 paths.
+ */
     private static final Set<String> ALSO_BELOW_KV =
             Set.of("/lease/revoke", "/lease/timetolive", "/lease/leases");
 
@@ -51,11 +54,10 @@ public final class Gateway {
     private final Set<String> streams = new HashSet<>();
 
     /**
-     * A gateway to the calls.
-     *
-     * @param patience how long an answer may take; longer than the replica's own deadline
-     * @param verbs every HTTP method that exists
-     */
+ * Creates the gateway.
+ * @param patience the response timeout; longer than the replica's own deadline
+ * @param verbs all HTTP methods
+ */
     public Gateway(V3Api api, RequestLimits limits, Duration patience, List<HandlerType> verbs) {
         this.api = api;
         this.limits = limits;
@@ -67,9 +69,8 @@ public final class Gateway {
     }
 
     /**
-     * One route for each prefix and method: with one for each call there were a thousand, which
-     * took a tenth of a node's start and were searched one after the other by each request.
-     */
+ * Registers one route per prefix and method. Routes per call would number a thousand, take a tenth of the startup time and be searched linearly for each request.
+ */
     public void addTo(RoutesConfig routes) {
         var calls = calls();
         for (var prefix : PREFIXES) {
@@ -79,7 +80,9 @@ public final class Gateway {
         }
     }
 
-    /** What serves a path; one with a slash at its end is none of etcd's. */
+    /**
+ * The handlers by path. As in etcd, a trailing slash does not match.
+ */
     private Map<String, Handler> calls() {
         var calls = new HashMap<String, Handler>();
         for (var prefix : PREFIXES) {
@@ -108,7 +111,9 @@ public final class Gateway {
         }
     }
 
-    /** The same calls for clients that ask for a WebSocket. */
+    /**
+ * Registers the same calls for WebSocket clients.
+ */
     public void addTo(JettyConfig jetty) {
         var sockets = new SocketRoutes(RequestStream.LONGEST_REQUEST);
         for (var prefix : PREFIXES) {
@@ -125,7 +130,9 @@ public final class Gateway {
         jetty.modifyServletContextHandler(sockets::addTo);
     }
 
-    /** Answers the first request and no other. */
+    /**
+ * Responds to the first request only.
+ */
     private <Q extends Message, A extends Message> SocketCall once(Rpc<Q, A> call) {
         return (body, headers, answers) -> {
             try {
@@ -161,7 +168,9 @@ public final class Gateway {
         answers.fail(JsonAnswer.httpStatus(code), JsonAnswer.error(code, text));
     }
 
-    /** Whether a path is a stream's: its body may take hours and is read in small parts. */
+    /**
+ * Whether a path is a streaming call, whose body may last hours and is read incrementally.
+ */
     public boolean isStream(String path) {
         return streams.contains(path);
     }
@@ -188,10 +197,9 @@ public final class Gateway {
     }
 
     /**
-     * The answer, if it comes in time.
-     *
-     * @param limit how long the client waits, in nanoseconds; at most as long as anybody
-     */
+ * Invokes the call and waits for its reply.
+ * @param limit the client's timeout in nanoseconds, capped at the gateway's
+ */
     private <Q extends Message, A extends Message> Reply<A> await(
             Rpc<Q, A> call, Q message, Map<String, String> headers, OptionalLong limit)
             throws InterruptedException {
@@ -236,11 +244,13 @@ public final class Gateway {
             request.result(text);
         } else {
             request.res().setContentLength(text.length);
-            request.res().getOutputStream().write(text); // It holds its memory until then.
+            request.res().getOutputStream().write(text); // Keeps the reservation until written.
         }
     }
 
-    /** As text it is there twice, and a third longer. */
+    /**
+ * The JSON text is in memory twice, and is a third longer than the message.
+ */
     private static boolean isRoomForText(Message message, Held held) {
         return held.take(2L * message.getSerializedSize());
     }

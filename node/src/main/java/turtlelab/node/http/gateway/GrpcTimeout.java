@@ -6,11 +6,12 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How long a client waits for an answer, as etcd's gateway is told it: the header {@code
- * Grpc-Timeout}, a number and one of the units H, M, S, m, u, n.
+ * A parser for the {@code Grpc-Timeout} header: a number and one of the units H, M, S, m, u, n.
  */
 final class GrpcTimeout {
-    /** Less is over before the call begins. */
+    /**
+ * A shorter timeout expires before the call starts.
+ */
     static final long LEAST_NANOS = 1_000;
 
     static final String HEADER = "grpc-timeout";
@@ -18,10 +19,9 @@ final class GrpcTimeout {
     private GrpcTimeout() {}
 
     /**
-     * In nanoseconds; empty without one.
-     *
-     * @throws BadJson in the words of etcd's gateway
-     */
+ * The timeout in nanoseconds; empty if there is none.
+ * @throws BadJson with the error text of etcd's gateway
+ */
     static OptionalLong nanos(Map<String, String> headers) throws BadJson {
         for (var header : headers.entrySet()) {
             if (header.getKey().equalsIgnoreCase(HEADER)) {
@@ -32,10 +32,9 @@ final class GrpcTimeout {
     }
 
     /**
-     * As {@link #nanos(Map)}.
-     *
-     * @param header null without one
-     */
+ * As {@link #nanos(Map)}.
+ * @param header null if absent
+ */
     static OptionalLong nanos(@Nullable String header) throws BadJson {
         return header == null || header.isEmpty()
                 ? OptionalLong.empty()

@@ -9,7 +9,9 @@ import io.grpc.Status;
 import org.eclipse.jetty.http.HttpStatus;
 import turtlelab.node.grpc.EtcdError;
 
-/** What the gateway answers, as etcd writes it. */
+/**
+ * A serializer of gateway responses in etcd's format.
+ */
 final class JsonAnswer {
     private static final JsonMapper JSON = JsonMapper.builder().build();
     private static final JsonFormat.Printer PRINTER =
@@ -19,16 +21,20 @@ final class JsonAnswer {
 
     private JsonAnswer() {}
 
-    /** The answer of a unary call. */
+    /**
+ * The response of a unary call.
+ */
     static String of(Message message) {
         try {
             return NewerWords.written(message, PRINTER.print(message));
         } catch (InvalidProtocolBufferException e) {
-            throw new IllegalStateException("an own message without its type", e);
+            throw new IllegalStateException("cannot serialize a message of unknown type", e);
         }
     }
 
-    /** One answer of a stream. */
+    /**
+ * One response of a stream.
+ */
     static String line(Message message) {
         return "{\"result\":" + withFragment(message, of(message)) + "}\n";
     }
@@ -41,7 +47,9 @@ final class JsonAnswer {
                 : json;
     }
 
-    /** The refusal of a unary call. */
+    /**
+ * The error response of a unary call.
+ */
     static String error(Status.Code code, String text) {
         var body = JSON.createObjectNode();
         body.put("error", text).put("message", text).put("code", code.value());

@@ -5,7 +5,9 @@ import com.fasterxml.jackson.databind.node.BooleanNode;
 import java.math.BigInteger;
 import java.util.regex.Pattern;
 
-/** Reads whole numbers that may stand in quotes, within the bounds of a Go type. */
+/**
+ * A parser for integers, optionally quoted, within the range of a Go type.
+ */
 final class JsonNumber {
     private static final Pattern NUMBER =
             Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?([eE][+-]?\\d+)?");
@@ -22,10 +24,9 @@ final class JsonNumber {
     }
 
     /**
-     * The same for a type of another name.
-     *
-     * @param called how the refusal calls the type
-     */
+ * The same for a named Go type.
+ * @param called the type name in error messages
+ */
     static BigInteger read(JsonNode value, String goType, String called) throws BadJson {
         if (!value.isTextual() && !value.isNumber()) {
             throw JsonRequest.mismatch(value, called);
@@ -45,7 +46,9 @@ final class JsonNumber {
                 : number.bitLength() < bits;
     }
 
-    /** Go reads what stands in quotes as JSON of its own. */
+    /**
+ * Go parses the quoted text as a JSON value.
+ */
     private static String unquoted(String quoted, String called) throws BadJson {
         var text = quoted.replaceAll("^[ \t\r\n]+|[ \t\r\n]+$", "");
         if (text.isEmpty()) {

@@ -15,11 +15,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the gateway's JSON into etcd's messages, as forgiving and as strict as etcd: names in
- * either case style (camel case counts where both are there), numbers as numbers or text, enums by
- * name or number, unknown fields ignored, bytes in standard padded base64 or as a list, anything
- * behind the first value ignored, no body is an empty message. Protobuf's own reader takes more
- * (url-safe base64) and knows no lease compare.
+ * A parser for gateway requests that accepts exactly what etcd does: names in either case style (camel case wins if both are present), numbers as numbers or text, enums by name or number, bytes in standard padded base64 or as an array. Unknown fields and anything after the first value are ignored; an empty body is an empty message. Protobuf's own parser accepts more (URL-safe base64) and lacks the lease comparison.
  */
 final class JsonRequest {
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -31,7 +27,9 @@ final class JsonRequest {
         return read(tree(body), method);
     }
 
-    /** Makes a message of the method's request type out of what was read. */
+    /**
+ * Converts parsed JSON to a message of the method's request type.
+ */
     @SuppressWarnings("unchecked") // A prototype builds messages of its own type.
     static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method) throws BadJson {
         var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
@@ -77,7 +75,9 @@ final class JsonRequest {
         }
     }
 
-    /** Whether the field stands there under its other name, too. */
+    /**
+ * Whether the field is also present under its camel case name, which wins.
+ */
     private static boolean isOutdone(
             @Nullable FieldDescriptor field, String name, JsonNode object) {
         return field != null
@@ -114,7 +114,9 @@ final class JsonRequest {
         }
     }
 
-    /** What Go makes of a null in a list; of messages it makes one that ends the process. */
+    /**
+ * Go's value for a null array element. For a message, Go's value crashes the process.
+ */
     private static Object nothing(Message.Builder parent, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> parent.newBuilderForField(field).build();

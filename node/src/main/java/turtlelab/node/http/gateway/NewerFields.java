@@ -8,7 +8,9 @@ import java.util.List;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.HashedPasswordField;
 
-/** Fields of etcd's messages that the library's older messages lack, by number and as JSON. */
+/**
+ * The JSON names and numbers of etcd fields that the library's older messages lack.
+ */
 final class NewerFields {
     private static final List<Newer> ALL =
             List.of(
@@ -26,7 +28,9 @@ final class NewerFields {
         }
     }
 
-    /** Sets such a field; whatever else is not known is left out, as in etcd. */
+    /**
+ * Sets such a field. Other unknown fields are ignored, as in etcd.
+ */
     static void set(Message.Builder into, String name, JsonNode value) throws BadJson {
         if (into instanceof AuthUserAddRequest.Builder
                 && name.equals("options")

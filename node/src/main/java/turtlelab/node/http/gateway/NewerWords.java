@@ -5,7 +5,9 @@ import io.etcd.jetcd.api.AlarmResponse;
 import java.util.Map;
 import java.util.OptionalInt;
 
-/** Values of etcd's enumerations that the library's do not have: it knows their numbers only. */
+/**
+ * The names of etcd enum values that the library knows only by number.
+ */
 final class NewerWords {
     private static final Map<String, Integer> NUMBERS =
             Map.of(
@@ -14,13 +16,17 @@ final class NewerWords {
 
     private NewerWords() {}
 
-    /** The number behind a word of an enumeration. */
+    /**
+ * The number of a named enum value.
+ */
     static OptionalInt number(String enumeration, String word) {
         var number = NUMBERS.get(enumeration + " " + word);
         return number == null ? OptionalInt.empty() : OptionalInt.of(number);
     }
 
-    /** An answer as it was printed, with words instead of such numbers. */
+    /**
+ * Replaces such numbers by their names in a serialized response.
+ */
     static String written(Message message, String json) {
         return message instanceof AlarmResponse
                 ? json.replace("\"alarm\":2", "\"alarm\":\"CORRUPT\"")

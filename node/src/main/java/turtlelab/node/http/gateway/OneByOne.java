@@ -2,7 +2,9 @@ package turtlelab.node.http.gateway;
 
 import turtlelab.node.grpc.stream.Conversation;
 
-/** Tells a conversation one thing at a time, although one thread reads and another one writes. */
+/**
+ * A stream listener that serializes the callbacks of the reader and writer threads.
+ */
 final class OneByOne<Q> implements Conversation<Q> {
     private final Conversation<Q> conversation;
     private boolean over;

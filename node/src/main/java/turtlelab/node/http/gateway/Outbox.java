@@ -10,8 +10,7 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.stream.Caller;
 
 /**
- * What waits to be written to a client that is served in JSON, and how many more requests of its
- * may be read. Senders never block; the one writer does. Any thread.
+ * A queue of responses for a JSON client, which also tracks how many more requests may be read. Senders never block; the single writer does. Thread-safe.
  */
 final class Outbox<A> implements Caller<A> {
     private static final int READY_BYTES = 32 * 1024;
@@ -25,7 +24,9 @@ final class Outbox<A> implements Caller<A> {
 
         record Failure<A>(EtcdError error) implements Next<A> {}
 
-        /** Nothing came in time. */
+        /**
+ * Nothing arrived before the timeout.
+ */
         record Silence<A>() implements Next<A> {}
     }
 
@@ -37,10 +38,9 @@ final class Outbox<A> implements Caller<A> {
     private long waitingBytes;
 
     /**
-     * An empty one.
-     *
-     * @param size of an answer in bytes, about
-     */
+ * Creates an empty queue.
+ * @param size the approximate size of a response in bytes
+ */
     Outbox(ToIntFunction<A> size) {
         this.size = size;
     }

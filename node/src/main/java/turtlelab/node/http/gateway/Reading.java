@@ -10,8 +10,7 @@ import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.stream.Conversation;
 
 /**
- * Reads the further requests of a stream on a virtual thread of its own, each when it is asked for.
- * As in etcd a body that breaks off or is no JSON is a body that ends.
+ * A reader of a stream's remaining requests, on demand, on its own virtual thread. As in etcd, a truncated or malformed body counts as the end of the body.
  */
 final class Reading<Q extends Message> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Reading.class);
@@ -31,7 +30,9 @@ final class Reading<Q extends Message> implements AutoCloseable {
         this.outbox = outbox;
     }
 
-    /** Goes on behind the first request, or tells that there was none. */
+    /**
+ * Continues after the first request, or half-closes the call if there was none.
+ */
     void start(boolean hadFirst) {
         thread =
                 Thread.ofVirtual()
@@ -48,7 +49,9 @@ final class Reading<Q extends Message> implements AutoCloseable {
                                 });
     }
 
-    /** Whether nobody reads from the connection any more. */
+    /**
+ * Whether the thread has stopped reading from the connection.
+ */
     boolean isDone() {
         return done;
     }
@@ -61,11 +64,13 @@ final class Reading<Q extends Message> implements AutoCloseable {
         } catch (InterruptedException _) {
             LOG.debug("the call is over");
         } catch (IOException | BadJson e) {
-            LOG.debug("the requests of a stream broke off", e);
+            LOG.debug("cannot read further requests of a stream", e);
         }
     }
 
-    /** Only here it may be interrupted: what a request leads to may read the store. */
+    /**
+ * The thread may be interrupted only here, because handling a request may read the store.
+ */
     private Optional<Q> await() throws IOException, BadJson, InterruptedException {
         begin();
         try {

@@ -16,9 +16,13 @@ import java.io.InputStreamReader;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** The requests in the body of a streaming call: JSON objects, one behind the other. */
+/**
+ * The requests in the body of a streaming call: a sequence of JSON objects.
+ */
 final class RequestStream<Q extends Message> {
-    /** A body may take hours, so it is not charged; hence one request must be small. */
+    /**
+ * A body may last hours and is not charged to the memory budget, so requests must be small.
+ */
     static final int LONGEST_REQUEST = 64 * 1024;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
@@ -26,7 +30,9 @@ final class RequestStream<Q extends Message> {
     private final MethodDescriptor<Q, ?> method;
     private final Bounded body;
 
-    /** Made late, since it reads ahead: of characters; of bytes it would wait for four. */
+    /**
+ * Created lazily, since it reads ahead. It parses characters: on bytes it would wait for four.
+ */
     private @Nullable JsonParser parser;
 
     RequestStream(InputStream body, MethodDescriptor<Q, ?> method) {
@@ -35,10 +41,9 @@ final class RequestStream<Q extends Message> {
     }
 
     /**
-     * Waits for the next request; empty at the end of the body.
-     *
-     * @throws BadJson when it is not the JSON of a request, in etcd's words
-     */
+ * Waits for the next request; empty at the end of the body.
+ * @throws BadJson with etcd's error text if the request is malformed
+ */
     Optional<Q> next() throws IOException, BadJson {
         body.allowed = LONGEST_REQUEST;
         try {

@@ -19,13 +19,14 @@ import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.http.gateway.socket.Answers;
 
 /**
- * A streaming call between JSON that comes in and JSON that goes out, whoever carries it. One
- * virtual thread writes, another one reads; the socket is the back pressure both ways.
+ * A streaming call in JSON, independent of the transport. One virtual thread writes and another reads; the socket provides backpressure in both directions.
  */
 final class StreamCall<Q extends Message, A> {
     private static final Logger LOG = LoggerFactory.getLogger(StreamCall.class);
 
-    /** How often a silent stream looks whether its client is still there. */
+    /**
+ * How often an idle stream checks whether its client is still connected.
+ */
     private static final Duration LOOK = Duration.ofSeconds(1);
 
     private final StreamingRpc<Q, A> rpc;
@@ -38,12 +39,16 @@ final class StreamCall<Q extends Message, A> {
         this.isOneBody = isOneBody;
     }
 
-    /** Whose requests are a body that ends: of a unary call all of it is the request. */
+    /**
+ * A call whose requests arrive in one body. For a unary call the whole body is the request.
+ */
     static <Q extends Message, A> StreamCall<Q, A> ofBody(StreamingRpc<Q, A> rpc) {
         return new StreamCall<>(rpc, true);
     }
 
-    /** Whose requests are messages that may go on. */
+    /**
+ * A call whose requests arrive as an open-ended sequence of messages.
+ */
     static <Q extends Message, A> StreamCall<Q, A> ofMessages(StreamingRpc<Q, A> rpc) {
         return new StreamCall<>(rpc, false);
     }
@@ -54,7 +59,7 @@ final class StreamCall<Q extends Message, A> {
         try {
             var limit = GrpcTimeout.nanos(headers);
             converse(body, headers, answers, limit);
-        } catch (BadJson e) { // Only the header: the rest is told as what it is.
+        } catch (BadJson e) { // Only a bad header; body errors are handled separately.
             var code = Status.Code.INVALID_ARGUMENT;
             var text = String.valueOf(e.getMessage());
             answers.fail(JsonAnswer.httpStatus(code), JsonAnswer.error(code, text));
@@ -84,7 +89,9 @@ final class StreamCall<Q extends Message, A> {
         }
     }
 
-    /** Ends the call when the client waits no longer; completed when it is over before. */
+    /**
+ * Fails the call at the client's deadline. Complete the future to cancel the timer.
+ */
     private static CompletableFuture<Void> endAfter(OptionalLong limit, Conversation<?> call) {
         var end = new CompletableFuture<Void>();
         if (limit.isPresent()) {
@@ -111,7 +118,7 @@ final class StreamCall<Q extends Message, A> {
                 }
             }
         } catch (IOException e) {
-            LOG.debug("the client of {} has gone", rpc.path(), e);
+            LOG.debug("the client of {} disconnected", rpc.path(), e);
         }
     }
 
@@ -136,7 +143,9 @@ final class StreamCall<Q extends Message, A> {
         };
     }
 
-    /** As etcd: what cannot be read of a stream of requests is nobody's fault in particular. */
+    /**
+ * As in etcd, a malformed request of a client stream has the status UNKNOWN.
+ */
     private void refuse(Answers answers, String text) throws IOException, InterruptedException {
         var code =
                 rpc.method().getType().clientSendsOneMessage()

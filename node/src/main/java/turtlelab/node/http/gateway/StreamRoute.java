@@ -11,9 +11,7 @@ import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.http.gateway.socket.Answers;
 
 /**
- * A call over HTTP/1 that may last for ever. A unary one has one answer, after a while. Of a stream
- * each answer is a line of JSON in a chunked body that is written as long as the call lasts, while
- * requests may still be coming in.
+ * An HTTP/1 route for a call without a time limit. A unary call has one delayed response. A stream writes each response as a JSON line in a chunked body, while requests may still arrive.
  */
 final class StreamRoute<Q extends Message, A> {
     private final StreamCall<Q, A> call;
@@ -32,7 +30,9 @@ final class StreamRoute<Q extends Message, A> {
         }
     }
 
-    /** Answers as chunks of one body. */
+    /**
+ * A writer that sends responses as chunks of one body.
+ */
     private record Chunks(Context http, ClientLine line) implements Answers {
 
         Chunks {
@@ -54,9 +54,8 @@ final class StreamRoute<Q extends Message, A> {
         }
 
         /**
-         * One chunk for each answer, since etcd3gw takes each chunk for one. Jetty sends a buffer
-         * as it is; arrays it would cut or join.
-         */
+ * Writes one chunk per response, since etcd3gw parses each chunk separately. Jetty sends a buffer as is, but would split or merge arrays.
+ */
         private void print(String text) throws IOException {
             var out = (HttpOutput) http.res().getOutputStream();
             out.write(ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8)));

@@ -5,7 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.util.Base64;
 
 /**
- * Standard base64 with padding and nothing else, refused in Go's words. Line breaks are skipped.
+ * A decoder that accepts only standard padded base64, with Go's error text. Line breaks are skipped.
  */
 final class StrictBase64 {
     private static final int GROUP = 4;
@@ -22,12 +22,14 @@ final class StrictBase64 {
                 return UnsafeByteOperations.unsafeWrap(Base64.getDecoder().decode(clean));
             }
         } catch (IllegalArgumentException _) {
-            // The position is told below.
+            // The position is reported below.
         }
         throw new BadJson("illegal base64 data at input byte " + firstBad(clean));
     }
 
-    /** The first character that has no place, or the start of the incomplete group. */
+    /**
+ * The position of the first illegal character, or the start of the incomplete group.
+ */
     private static int firstBad(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) == '=') {
@@ -40,7 +42,9 @@ final class StrictBase64 {
         return text.length() - Math.max(1, text.length() % GROUP);
     }
 
-    /** Nothing may stand behind the padding, which fills a group. */
+    /**
+ * Padding must complete a group, and nothing may follow it.
+ */
     private static int behindPadding(String text, int start) {
         int missing = GROUP - start % GROUP;
         if (missing > 2) {

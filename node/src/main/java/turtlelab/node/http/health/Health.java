@@ -23,7 +23,9 @@ import turtlelab.node.state.alarm.Alarm;
  */
 public final class Health {
 
-    /** Begins as etcd has it for everybody while there is that alarm. */
+    /**
+ * Starts with the text that every etcd member returns during this alarm.
+ */
     private static final String WRONG =
             "ALARM CORRUPT: the data of this member differ from those of the majority; replace it";
 
@@ -34,8 +36,9 @@ public final class Health {
     private final LongAdder failures = new LongAdder();
 
     /**
-     * @param patience with the read
-     */
+ * 
+ * @param patience the timeout of the linearizable read
+ */
     public Health(Replica replica, Duration patience, Time time) {
         this.replica = replica;
         this.patience = patience;
@@ -54,7 +57,9 @@ public final class Health {
         }
     }
 
-    /** Adds how often it was asked, and how it went. */
+    /**
+ * Registers the counters of successful and failed checks.
+ */
     public void addTo(Page page) {
         page.counter(
                 "etcd_server_health_success",
@@ -66,7 +71,9 @@ public final class Health {
                 failures::sum);
     }
 
-    /** Why this member is unhealthy; empty when it is well. Completes within the patience. */
+    /**
+ * Why this member is unhealthy; empty if it is healthy. Completes within the timeout.
+ */
     CompletableFuture<String> reason(List<String> excluded) {
         var soundness = replica.upkeep().soundness();
         if (soundness.isWrong() && !excluded.contains(Alarm.CORRUPT.name())) {
@@ -86,7 +93,7 @@ public final class Health {
         if (!isStarted()) {
             return CompletableFuture.completedFuture("NOT PUBLISHED YET");
         }
-        if (time.isSlowed()) { // a read would come late, and its messages would fill the picture
+        if (time.isSlowed()) { // a read would time out and clutter the live view
             return CompletableFuture.completedFuture("");
         }
         return replica.readPoint()
@@ -97,7 +104,9 @@ public final class Health {
                         TimeUnit.MILLISECONDS);
     }
 
-    /** Whether the cluster knows that this member runs, as member changes want it. */
+    /**
+ * Whether the cluster lists this member as started, as membership changes require.
+ */
     private boolean isStarted() {
         var members = replica.state().members();
         return members.find(replica.self()).filter(MemberInfo::started).isPresent();

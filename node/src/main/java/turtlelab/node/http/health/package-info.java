@@ -1,4 +1,6 @@
-/** Whether this member can do its work, as load balancers and labs ask it. */
+/**
+ * The health check used by load balancers and labs.
+ */
 @NullMarked
 package turtlelab.node.http.health;
 

@@ -16,8 +16,7 @@ import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * {@code /new}: makes a token for a new cluster. Its entries are ordinary v2 keys below {@code
- * /_etcd/registry}, so any running cluster can be the discovery service of the next one.
+ * The {@code /new} route, which creates a discovery token. Its entries are ordinary v2 keys under {@code /_etcd/registry}, so any running cluster can be a discovery service.
  */
 final class DiscoveryRoutes {
     private static final String REGISTRY = "/_etcd/registry/";
@@ -28,10 +27,9 @@ final class DiscoveryRoutes {
     private final Supplier<String> tokens;
 
     /**
-     * The route.
-     *
-     * @param tokens makes names that nobody guesses
-     */
+ * Creates the route.
+ * @param tokens generates unguessable tokens
+ */
     DiscoveryRoutes(Replica replica, Supplier<String> tokens) {
         this.replica = replica;
         this.tokens = tokens;
@@ -70,7 +68,9 @@ final class DiscoveryRoutes {
         }
     }
 
-    /** By the name under which the client knows us, since it works from there. */
+    /**
+ * Uses the Host header, since the client can reach this node under that name.
+ */
     private static String url(Context request) {
         return "http://" + request.req().getHeader("Host") + "/v2/keys" + REGISTRY;
     }

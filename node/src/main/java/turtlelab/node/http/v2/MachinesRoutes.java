@@ -8,7 +8,9 @@ import turtlelab.node.http.v2.wire.Replies;
 import turtlelab.node.http.v2.wire.Resource;
 import turtlelab.node.member.Members;
 
-/** {@code /v2/machines}: the client URLs of all members, for clients of etcd's first years. */
+/**
+ * The {@code /v2/machines} route: the client URLs of all members, for legacy clients.
+ */
 final class MachinesRoutes {
     private final MemberId self;
     private final Members members;

@@ -4,7 +4,9 @@ import turtlelab.node.http.v2.wire.GoJson;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/** Members in etcd's v2 JSON. */
+/**
+ * A serializer of members in etcd's v2 JSON.
+ */
 final class MemberJson {
     private MemberJson() {}
 

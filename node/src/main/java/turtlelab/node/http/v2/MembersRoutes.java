@@ -23,7 +23,9 @@ import turtlelab.node.state.Rejection;
 import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.Demand;
 
-/** {@code /v2/members}: who belongs to the cluster. */
+/**
+ * The {@code /v2/members} routes, which list and change the membership.
+ */
 final class MembersRoutes {
     static final String NOT_JOINED = "This member has not received the membership yet";
 
@@ -73,7 +75,9 @@ final class MembersRoutes {
         }
     }
 
-    /** Nobody has a user of v3 here. Answers when it is not. */
+    /**
+ * Whether v3 auth allows anonymous changes, since v2 requests have no v3 user. Sends the error if not.
+ */
     private boolean isOpenToAll(Context ctx) {
         if (!replica.hasCaughtUp() && !replica.readPoint().join().confirmed()) {
             refuse(ctx, TIMED_OUT, "");
@@ -165,7 +169,9 @@ final class MembersRoutes {
         }
     }
 
-    /** etcd answers what is left with "Internal Server Error"; we give the reason. */
+    /**
+ * etcd returns "Internal Server Error" for the remaining cases; we give the reason.
+ */
     private static void refuse(Context ctx, Rejection rejection, String detail, String name) {
         switch (rejection) {
             case MEMBER_NOT_FOUND -> noSuchMember(ctx, name);
@@ -207,7 +213,9 @@ final class MembersRoutes {
         return PeerUrlsBody.read(ctx.req().getInputStream().readNBytes(MAX_BODY));
     }
 
-    /** What stands behind the prefix; empty for the list itself. */
+    /**
+ * The path after the prefix; empty for the list itself.
+ */
     private static String below(Context ctx) {
         var path = GoEscapes.decodePath(ctx.req().getRequestURI());
         return path.length() <= PREFIX.length() ? "" : path.substring(PREFIX.length() + 1);

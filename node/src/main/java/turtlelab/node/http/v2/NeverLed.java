@@ -9,8 +9,7 @@ import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * Answers 503 with a reason while this member has never seen a leader: it has nothing to tell yet.
- * etcd's port accepts and hangs instead.
+ * A filter that returns 503 with a reason until this member has seen its first leader. etcd accepts the connection and hangs instead.
  */
 final class NeverLed implements Handler {
     private final Replica replica;
@@ -28,12 +27,16 @@ final class NeverLed implements Handler {
         }
     }
 
-    /** Whether this member has nothing to tell yet. */
+    /**
+ * Whether this member has never seen a leader.
+ */
     private boolean isSilent() {
         return !replica.status().hasLeader() && isUndecided();
     }
 
-    /** The first leader's first act is to decide the cluster version; that reaches every member. */
+    /**
+ * The first leader starts by setting the cluster version, which is replicated to every member.
+ */
     private boolean isUndecided() {
         return replica.state().clusterVersion().equals("not_decided");
     }

@@ -13,10 +13,14 @@ import java.util.Locale;
 sealed interface PeerUrlsBody {
     ObjectMapper JSON = new ObjectMapper();
 
-    /** Not yet checked; empty when the body names none. */
+    /**
+ * The URLs, not yet validated; empty if the body has none.
+ */
     record Urls(List<String> urls) implements PeerUrlsBody {}
 
-    /** {@code why} is Go's text where it has one that helps. */
+    /**
+ * A parse failure. {@code why} is Go's error text where that is helpful.
+ */
     record Malformed(String why) implements PeerUrlsBody {}
 
     static PeerUrlsBody read(byte[] body) throws IOException {

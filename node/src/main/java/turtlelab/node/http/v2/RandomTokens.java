@@ -4,7 +4,9 @@ import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.function.Supplier;
 
-/** Names for discovery tokens, which are all the protection that they have. */
+/**
+ * A generator of discovery tokens. Being unguessable is their only protection.
+ */
 final class RandomTokens {
     private static final int BYTES = 16;
 

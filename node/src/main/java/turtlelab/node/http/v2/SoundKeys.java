@@ -9,8 +9,7 @@ import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * Shows keys to nobody while this member's data are known to be wrong; after a start, until that is
- * known, whoever asks waits. Members are listed all the same: that is how such a one is replaced.
+ * A filter that rejects key requests while this member's data is known to be corrupt. After a start, requests wait for the corruption check. The members API stays available, since it is needed to replace the member.
  */
 final class SoundKeys implements Handler {
     private final Replica replica;

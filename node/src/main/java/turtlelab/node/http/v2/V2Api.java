@@ -20,7 +20,9 @@ import turtlelab.node.member.Members;
 import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.replica.Replica;
 
-/** The whole v2 API as a list of its parts. Handlers block plainly: give them virtual threads. */
+/**
+ * The route module of the v2 API. Its handlers block, so run them on virtual threads.
+ */
 public final class V2Api implements Addition, AutoCloseable {
     private final NeverLed neverLed;
     private final SoundKeys sound;
@@ -37,7 +39,9 @@ public final class V2Api implements Addition, AutoCloseable {
     private final ReadCounts reads = new ReadCounts();
     private final RequestCounts requests;
 
-    /** What there is besides the replica. */
+    /**
+ * The dependencies other than the replica.
+ */
     public record Surroundings(Time time, Passwords passwords, AppendTraffic traffic) {}
 
     public V2Api(Replica replica, Members members, Surroundings around) {
@@ -62,7 +66,9 @@ public final class V2Api implements Addition, AutoCloseable {
                         new StatsRoutes.Counts(reads, watches.hub()));
     }
 
-    /** Lets the figures of the store be graphed, once. */
+    /**
+ * Registers the store metrics. Call once.
+ */
     public void registerMetrics(PrometheusRegistry registry) {
         StoreMetrics.register(registry, replica, reads, watches.hub());
         requests.addTo(new Page(registry));
@@ -81,12 +87,16 @@ public final class V2Api implements Addition, AutoCloseable {
         discovery.register(routes);
     }
 
-    /** Hears of each new leader, for the statistics; never blocks. */
+    /**
+ * Records a leader change for the statistics. Never blocks.
+ */
     public void roleChanged(RoleChange change) {
         stats.leads(change.leader());
     }
 
-    /** Ends everybody who waits, which the port needs to close in order. */
+    /**
+ * Ends all watches, so that the port can close gracefully.
+ */
     @Override
     public void close() {
         watches.close();

@@ -1,4 +1,6 @@
-/** etcd's v2 HTTP API as a list of routes: keys, members, machines, stats; knows no rules. */
+/**
+ * The routes of etcd's v2 HTTP API: keys, members, machines and stats. Contains no store logic.
+ */
 @NullMarked
 package turtlelab.node.http.v2;
 

@@ -2,15 +2,18 @@ package turtlelab.node.lease.queue;
 
 import turtlelab.node.replica.Outcome;
 
-/** What came of entering a queue. */
+/**
+ * The result of joining a lock or election queue.
+ */
 public sealed interface Entry {
     /**
-     * The place is taken, perhaps since earlier: a lease has one place in a queue.
-     *
-     * @param revision at which it was taken, or found to be taken
-     */
+ * The key is in the queue, perhaps from an earlier call: a lease has one key per queue.
+ * @param revision at which the key was created or found
+ */
     record Taken(Place place, long revision) implements Entry {}
 
-    /** Refused, not applied, or nobody knows. */
+    /**
+ * The write was rejected or not applied, or its outcome is unknown.
+ */
     record Failed(Outcome outcome) implements Entry {}
 }

@@ -13,11 +13,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.replica.Replica;
 
 /**
- * Wakes threads that wait for keys to change. Thread {@code herald} follows history as it is
- * published, once for all who listen, and not at all while nobody does.
- *
- * <p>Who listens first and looks at the state then misses nothing: what is passed over because
- * nobody listened was there to be read before that was asked.
+ * A notifier that wakes threads waiting for keys to change. Thread {@code lock-notifier} reads the history once for all subscribers, and not at all while there are none. <p>A caller that subscribes first and then reads the state misses nothing: changes that were skipped for lack of subscribers are already visible in the state.
  */
 final class Herald implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Herald.class);
@@ -32,7 +28,7 @@ final class Herald implements AutoCloseable {
 
     private Herald(Replica replica) {
         this.replica = replica;
-        this.thread = Thread.ofVirtual().name("herald").unstarted(this::run);
+        this.thread = Thread.ofVirtual().name("lock-notifier").unstarted(this::run);
     }
 
     static Herald start(Replica replica) {
@@ -42,7 +38,9 @@ final class Herald implements AutoCloseable {
         return herald;
     }
 
-    /** Wakes who waits for keys; a key that ends with a slash stands for all below it as well. */
+    /**
+ * Subscribes a waiter to keys. A key that ends with a slash also matches all keys below it.
+ */
     Ear listen(List<Bytes> keys, Waiter waiter) {
         var ear = new Ear(List.copyOf(keys), waiter);
         for (var key : ear.keys) {
@@ -63,7 +61,9 @@ final class Herald implements AutoCloseable {
         published.release();
     }
 
-    /** Apply thread: costs nothing worth a word while nobody listens. */
+    /**
+ * Runs on the apply thread; nearly free while there are no subscribers.
+ */
     private void published() {
         if (byKey.isEmpty()) {
             quietUpTo = replica.state().kv().revision();
@@ -79,7 +79,7 @@ final class Herald implements AutoCloseable {
                 follow();
             }
         } catch (RuntimeException bug) {
-            LOG.error("nobody hears of changed keys any more, by a bug", bug);
+            LOG.error("lock and election notifications stopped after an internal error; restart this member", bug);
             throw bug;
         }
     }
@@ -112,7 +112,9 @@ final class Herald implements AutoCloseable {
         ears.forEach(Ear::wake);
     }
 
-    /** Whatever of a key ends with a slash, and is not the key itself. */
+    /**
+ * The proper prefixes of a key that end with a slash.
+ */
     private static List<Bytes> foldersOf(Bytes key) {
         var folders = new ArrayList<Bytes>();
         for (int i = 0; i < key.length() - 1; i++) {
@@ -123,7 +125,9 @@ final class Herald implements AutoCloseable {
         return folders;
     }
 
-    /** For one who waits, until he closes it. */
+    /**
+ * A waiter's subscription, active until closed.
+ */
     final class Ear implements AutoCloseable {
         private final List<Bytes> keys;
         private final Waiter waiter;

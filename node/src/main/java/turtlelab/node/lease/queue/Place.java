@@ -3,10 +3,9 @@ package turtlelab.node.lease.queue;
 import turtlelab.node.base.Bytes;
 
 /**
- * A place in a queue: a key and the revision that created it.
- *
- * @param folder the queue's name with a slash behind it, where all its keys begin
- * @param lease that the key hangs on
- * @param ownLease whether the lease was made for the place, so that nobody else keeps it alive
+ * A key in a lock or election queue, with its create revision.
+ * @param folder the queue's key prefix: its name and a slash
+ * @param lease that the key is attached to
+ * @param ownLease whether the lease was granted for this key, so that no client keeps it alive
  */
 public record Place(Bytes folder, Bytes key, long createRevision, long lease, boolean ownLease) {}

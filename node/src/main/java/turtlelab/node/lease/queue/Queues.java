@@ -23,17 +23,17 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
 
 /**
- * Queues after the recipe of etcd's clients: each who queues puts the key {@code name/LEASE} and
- * waits until no key with a lower create revision is left below {@code name/}; he waits for the one
- * just before him only. Whoever dies loses his lease and with it his place.
- *
- * <p>Methods that wait are for virtual threads: they end when their {@link Waiter} is sent away.
+ * The queues behind locks and elections, following the recipe of etcd's clients. Each contender puts the key {@code name/LEASE} and waits until no key with a lower create revision is left under {@code name/}, watching only its predecessor. A client that dies loses its lease, and with it its key. <p>Blocking methods are meant for virtual threads and end when their {@link Waiter} is cancelled.
  */
 public final class Queues implements AutoCloseable {
-    /** As in etcd, the TTL of a lease that is made for a place. */
+    /**
+ * The TTL of a lease that is granted implicitly, as in etcd.
+ */
     private static final long OWN_TTL_SECONDS = 60;
 
-    /** Asks for what is there at present. */
+    /**
+ * Reads at the current revision.
+ */
     private static final long NOW = 0;
 
     private static final Duration RENEWAL = Duration.ofSeconds(OWN_TTL_SECONDS / 3);
@@ -55,7 +55,9 @@ public final class Queues implements AutoCloseable {
         return new Queues(replica, lessor, Herald.start(replica), Asker.NOBODY);
     }
 
-    /** The same queues, written in somebody's name. */
+    /**
+ * A view of the same queues that writes as the given user.
+ */
     public Queues as(Asker other) {
         return new Queues(replica, lessor, herald, other);
     }
@@ -66,11 +68,10 @@ public final class Queues implements AutoCloseable {
     }
 
     /**
-     * Takes a place at the end of a queue, or the one that the lease has there.
-     *
-     * @param lease 0 for one of its own, which is kept alive until the place has its turn
-     * @param value of the key; written over another one that is there
-     */
+ * Joins the end of a queue, or finds the key that the lease already has there.
+ * @param lease 0 to grant one, which is kept alive until the key is first
+ * @param value of the key; overwrites an existing value
+ */
     public Entry enter(Bytes name, long lease, Bytes value) {
         if (lease != 0) {
             return enter(name, new Ticket(lease, false), value);
@@ -111,14 +112,18 @@ public final class Queues implements AutoCloseable {
                 : new Entry.Failed(outcome);
     }
 
-    /** Gives a place another value; the transaction does not succeed when the place is lost. */
+    /**
+ * Updates the value of a key. The transaction fails if the key was lost.
+ */
     public CompletableFuture<Outcome> set(Place place, Bytes value) {
         var keepsLease = place.lease() == 0;
         var put = new Operation.Put(place.key(), value, place.lease(), false, false, keepsLease);
         return write(new Operation.Txn(isAt(place), List.of(put), List.of()));
     }
 
-    /** Gives a place up, if it is still the same. */
+    /**
+ * Deletes a key, unless it was recreated in the meantime.
+ */
     public CompletableFuture<Outcome> leave(Place place) {
         var delete = new Operation.Delete(KeyRange.single(place.key()), false);
         var left = write(new Operation.Txn(isAt(place), List.of(delete), List.of()));
@@ -126,11 +131,9 @@ public final class Queues implements AutoCloseable {
     }
 
     /**
-     * Waits until a place is the first of its queue.
-     *
-     * @return the revision at which nobody was before it: that of the entry when nobody ever was;
-     *     empty when the place was lost
-     */
+ * Waits until a key is first in its queue.
+ * @return the revision at which it had no predecessor, which is that of the entry if it never had one; empty if the key was lost
+ */
     public OptionalLong awaitTurn(Entry.Taken entry, Waiter waiter) throws InterruptedException {
         var place = entry.place();
         var look = newestBefore(place, entry.revision());
@@ -151,15 +154,21 @@ public final class Queues implements AutoCloseable {
         return isThere(place) ? OptionalLong.of(look.revision()) : OptionalLong.empty();
     }
 
-    /** Who has his turn in a queue now. */
+    /**
+ * The current head of a queue.
+ */
     public Look first(Bytes name) {
         return oldest(folder(name));
     }
 
-    /** What was found in a queue, and the revision at which it was so. */
+    /**
+ * The key found in a queue, and the revision of the read.
+ */
     public record Look(Optional<KeyValue> found, long revision) {}
 
-    /** Tells who has his turn, now and whenever that or his value changes, without end. */
+    /**
+ * Reports the head of a queue, now and whenever it or its value changes, until cancelled.
+ */
     public void observe(Bytes name, Listener listener, Waiter waiter) throws InterruptedException {
         var folder = folder(name);
         @Nullable KeyValue told = null;
@@ -176,7 +185,9 @@ public final class Queues implements AutoCloseable {
         }
     }
 
-    /** Hears who has his turn. */
+    /**
+ * A listener for changes of a queue's head.
+ */
     public interface Listener {
         void leads(KeyValue first, long revision) throws InterruptedException;
     }
@@ -204,7 +215,9 @@ public final class Queues implements AutoCloseable {
                 .orElse(0L);
     }
 
-    /** At a revision, or now when that has been compacted. */
+    /**
+ * The predecessor at a revision, or at the current one if that has been compacted.
+ */
     private Look newestBefore(Place place, long revision) {
         var options = keysOnly(revision, place.createRevision() - 1, -1);
         var range = new Operation.Range(below(place.folder()), options);
@@ -275,14 +288,18 @@ public final class Queues implements AutoCloseable {
         return join(name, "/");
     }
 
-    /** All keys of a folder: a zero follows the slash in the order of bytes. */
+    /**
+ * The range of all keys with a prefix: '0' follows '/' in byte order.
+ */
     private static KeyRange below(Bytes folder) {
         var end = folder.toByteArray();
         end[end.length - 1]++;
         return new KeyRange(folder, Bytes.wrap(end));
     }
 
-    /** As Go writes a number in hex: with its sign. */
+    /**
+ * Formats a number in signed hex, as Go does.
+ */
     private static String hex(long lease) {
         return lease < 0 ? "-" + Long.toHexString(-lease) : Long.toHexString(lease);
     }

@@ -6,16 +6,15 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
 /**
- * One who waits in a queue or watches it, on a thread of his own: woken when something may have
- * changed, and sent away when nobody needs him any more. That ends his waits and nothing else. The
- * thread is never interrupted, since it reads the store: Java closes a file for all who read it
- * when one of them is interrupted.
+ * The wait handle of a thread that waits in a queue or observes it. It is woken when something may have changed, and cancelled when no longer needed, which only ends its waits. The thread is never interrupted, since it reads the store: Java closes a file for all readers when one is interrupted.
  */
 public final class Waiter {
     private final Semaphore woken = new Semaphore(0);
     private final CompletableFuture<Void> away = new CompletableFuture<>();
 
-    /** Has him look again. Any thread. */
+    /**
+ * Wakes the thread to check again. Any thread.
+ */
     public void wake() {
         woken.release();
     }
@@ -26,14 +25,18 @@ public final class Waiter {
         woken.release();
     }
 
-    /** Throws once he has been sent away, as all waits do. */
+    /**
+ * Throws if cancelled, as all waits do.
+ */
     public void stay() throws InterruptedException {
         if (away.isDone()) {
-            throw new InterruptedException("nobody waits for this any more");
+            throw new InterruptedException("the wait was cancelled");
         }
     }
 
-    /** Waits until he is woken, or the time is up. */
+    /**
+ * Waits until woken or the timeout elapses.
+ */
     public void await(Duration atMost) throws InterruptedException {
         stay();
         var _ = woken.tryAcquire(atMost.toNanos(), TimeUnit.NANOSECONDS);
@@ -41,7 +44,9 @@ public final class Waiter {
         stay();
     }
 
-    /** Waits for an answer, which has a deadline of its own. */
+    /**
+ * Waits for a future that has its own deadline.
+ */
     <T> T await(CompletableFuture<T> answer) throws InterruptedException {
         CompletableFuture.anyOf(answer, away).join();
         stay();

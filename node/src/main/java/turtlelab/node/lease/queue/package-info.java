@@ -1,4 +1,6 @@
-/** Queues of keys on leases, of which the oldest has its turn: what locks and elections are. */
+/**
+ * Locks and elections: queues of leased keys, in which the oldest key is the holder.
+ */
 @NullMarked
 package turtlelab.node.lease.queue;
 

@@ -8,12 +8,12 @@ import turtlelab.node.state.sum.Stretch;
 import turtlelab.node.state.sum.Sums;
 
 /**
- * What is compared when. Each time it is what is new, because a member that went wrong has other
- * revisions from then on; and the next part of all the rest, so that a large key space is gone
- * through in turns. A small one is compared whole each time. One thread.
+ * A planner of the revisions that each comparison covers. It always includes the newest ones, because a diverged member differs from then on, and the next part of the rest, so that a large key space is covered incrementally. A small one is compared in full each time. Not thread-safe.
  */
 final class Coverage {
-    /** About a quarter of a second's work at most: of a million small keys a fourth. */
+    /**
+ * At most about 250 ms of work, or a quarter of a million small keys.
+ */
     static final long ENOUGH = 192L << 20;
 
     private static final long NEW_REVISIONS = 50_000;
@@ -21,7 +21,9 @@ final class Coverage {
     private final Set<MemberId> missed = new HashSet<>();
     private long next;
 
-    /** What to compare now, while the key space is at a revision. */
+    /**
+ * The spans to compare next, given the current revision.
+ */
     List<Stretch> stretches(long revision) {
         var rest = new Stretch(next, ENOUGH);
         return next == 0 && revision <= NEW_REVISIONS
@@ -29,7 +31,9 @@ final class Coverage {
                 : List.of(rest, Stretch.since(revision - NEW_REVISIONS, ENOUGH));
     }
 
-    /** Notes that these sums were compared with all members but the silent ones. */
+    /**
+ * Records that these hashes were compared with all members except the unresponsive ones.
+ */
     void compared(Sums own, Set<MemberId> silent) {
         if (isWhole()) {
             missed.clear(); // A new pass has begun.

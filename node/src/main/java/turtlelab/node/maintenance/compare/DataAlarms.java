@@ -11,8 +11,7 @@ import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
 /**
- * The alarm CORRUPT of members: etcd's way to tell everybody, and to remember it. It ends by itself
- * when its member was removed.
+ * A manager of the CORRUPT alarms, by which etcd announces and persists corruption. An alarm is disarmed automatically once its member is removed.
  */
 final class DataAlarms {
     private static final Logger LOG = LoggerFactory.getLogger(DataAlarms.class);
@@ -29,11 +28,9 @@ final class DataAlarms {
     }
 
     /**
-     * Tells people of alarms that are new to this member; what is wrong with its own data it says
-     * elsewhere.
-     *
-     * @return whether an alarm has gone since the last look: whoever ended it may have been wrong
-     */
+ * Logs new alarms about other members; this member's own corruption is logged elsewhere.
+ * @return whether an alarm was disarmed since the last poll, possibly by mistake
+ */
     boolean look() {
         var now = Set.copyOf(replica.state().alarms());
         now.stream().filter(alarm -> !seen.contains(alarm)).forEach(this::tell);
@@ -57,7 +54,9 @@ final class DataAlarms {
         }
     }
 
-    /** Tells the cluster; {@link MemberId#NONE} when it is not known who is wrong. */
+    /**
+ * Raises an alarm for each member; {@link MemberId#NONE} if the corrupt one is unknown.
+ */
     void raise(Set<MemberId> wrong) {
         for (var member : wrong) {
             if (!isRaised(member)) {
@@ -66,11 +65,13 @@ final class DataAlarms {
             }
         }
         if (!wrong.isEmpty() && !wrong.contains(MemberId.NONE)) {
-            disarm(MemberId.NONE); // Now it is known who.
+            disarm(MemberId.NONE); // The corrupt member is known now.
         }
     }
 
-    /** Ends the alarms of members that are gone for ever. The leader's duty. */
+    /**
+ * Disarms the alarms of removed members. Called on the leader.
+ */
     void tidy() {
         if (!replica.state().alarms().isEmpty()) {
             replica.status().membership().removed().forEach(this::disarm);
@@ -79,12 +80,14 @@ final class DataAlarms {
 
     private void disarm(MemberId member) {
         if (isRaised(member)) {
-            LOG.info("the alarm CORRUPT of member {} is over", member);
+            LOG.info("disarming the CORRUPT alarm of member {}", member);
             replica.execute(new Command.DisarmAlarm(new RaisedAlarm(member, Alarm.CORRUPT))).join();
         }
     }
 
-    /** What to do about a member with wrong data, in one step or by hand. */
+    /**
+ * Instructions for replacing a corrupt member, with labctl or manually.
+ */
     String cure(MemberId member) {
         var name = replica.state().members().find(member).map(MemberInfo::name).orElse("");
         var text =

@@ -10,16 +10,15 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.sum.Stretch;
 
 /**
- * Compares the members' data: a restarted member itself before it serves clients, and then, as long
- * as something is written, the leader all of them. A member that misses a comparison gets another
- * when it is back. Who differs is looked at twice, and then has the alarm CORRUPT. Has a thread of
- * its own, named {@code corruption-check}.
+ * A task that compares the members' data. A restarted member checks itself before it serves clients; after that the leader checks all members as long as there are writes. A member that misses a comparison gets another when it is back. A mismatch must be seen twice to raise the CORRUPT alarm. Runs on thread {@code corruption-check}.
  */
 public final class DataWatch {
     private static final Duration LOOK = Duration.ofSeconds(1);
     private static final Duration PATIENCE = Duration.ofSeconds(10);
 
-    /** Whoever asks a restarted member waits no longer, whether there is a leader or not. */
+    /**
+ * How long clients of a restarted member wait at most, with or without a leader.
+ */
     private static final Duration START = Duration.ofSeconds(3);
 
     private final Replica replica;
@@ -33,10 +32,9 @@ public final class DataWatch {
     private long comparedIndex;
 
     /**
-     * A watch that does nothing by itself.
-     *
-     * @param pause between comparisons
-     */
+ * Creates a checker without starting a thread.
+ * @param pause between comparisons
+ */
     DataWatch(Replica replica, PeerSums peers, Duration pause, Time time) {
         this.replica = replica;
         this.peers = peers;
@@ -47,7 +45,9 @@ public final class DataWatch {
         this.dueAt = time.deadline(pause);
     }
 
-    /** Watches until it is closed. */
+    /**
+ * Starts checking until the task is closed.
+ */
     public static Duty start(Replica replica, PeerSums peers, Duration pause, Time time) {
         return Duty.start("corruption-check", new DataWatch(replica, peers, pause, time)::run);
     }
@@ -59,7 +59,9 @@ public final class DataWatch {
         }
     }
 
-    /** Before clients are served. */
+    /**
+ * Runs the startup check, before clients are served.
+ */
     void begin() {
         own.look();
         if (own.isOpen()) {
@@ -90,7 +92,9 @@ public final class DataWatch {
                         || isAbsenteeBack());
     }
 
-    /** Each comparison adds a log entry, so none is held for a member that is still away. */
+    /**
+ * Each comparison adds a log entry, so none is run for a member that is still unreachable.
+ */
     private boolean isAbsenteeBack() {
         return replica.status().progress().entrySet().stream()
                 .anyMatch(it -> it.getValue().recentlyActive() && coverage.hasMissed(it.getKey()));

@@ -9,8 +9,7 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.replica.upkeep.Soundness;
 
 /**
- * What follows for this member when its own data are wrong: it says so once, shows them to nobody,
- * and does not lead.
+ * A handler for corruption of this member's own data: it logs once, stops serving the data and gives up leadership.
  */
 final class OwnCopy {
     private static final Logger LOG = LoggerFactory.getLogger(OwnCopy.class);
@@ -40,7 +39,9 @@ final class OwnCopy {
         return !isCompared || (soundness.isWrong() && !alarms.isRaised(replica.self()));
     }
 
-    /** What a comparison says of this member; without one clients have waited long enough. */
+    /**
+ * Applies the result of a comparison. Without a result, waiting clients are let through.
+ */
     void settle(Optional<Round> round) {
         isCompared |= round.isPresent();
         if (round.filter(it -> it.wrong().contains(replica.self())).isPresent()) {
@@ -60,7 +61,9 @@ final class OwnCopy {
         soundness.condemn();
     }
 
-    /** Does as the cluster's alarm says; that is how a restarted member knows it again. */
+    /**
+ * Acts on the cluster's alarm, from which a restarted member learns that it is corrupt.
+ */
     void look() {
         if (alarms.isRaised(replica.self())) {
             condemn();

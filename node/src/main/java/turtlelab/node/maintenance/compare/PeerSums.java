@@ -6,12 +6,13 @@ import java.util.concurrent.CompletableFuture;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.sum.Sums;
 
-/** The port to what other members tell of their data. */
+/**
+ * A client for other members' state hashes.
+ */
 public interface PeerSums {
     /**
-     * Asks a member of this cluster; empty when it does not answer in time, was never at that cut,
-     * or is of a version that does not know the question. Completes soon after the patience.
-     */
+ * Requests a member's hashes; empty if it does not respond in time, lacks that checkpoint, or runs a version without this call. Completes soon after the timeout at the latest.
+ */
     CompletableFuture<Optional<Sums>> sums(
             MemberInfo member, Sums.Question question, Duration patience);
 }

@@ -20,16 +20,16 @@ import turtlelab.node.state.sum.Stretch;
 import turtlelab.node.state.sum.Sums;
 
 /**
- * One comparison of all members. An entry of the log makes each of them cut at the same place; that
- * this member has come to it also means that it has caught up.
- *
+ * One comparison of all members' hashes. A log entry makes each take a checkpoint at the same index; applying it also shows that this member has caught up.
  * @param index of that entry
- * @param own sums of this member
- * @param answers of others
- * @param silent members that were asked and did not answer
+ * @param own this member's hashes
+ * @param answers the number of other members that responded
+ * @param silent members that did not respond
  */
 record Round(long index, Set<MemberId> wrong, Sums own, int answers, Set<MemberId> silent) {
-    /** Compares; empty when there is no leader in time, or this member has no sums of its own. */
+    /**
+ * Runs a comparison; empty if there is no leader in time or this member has no hashes.
+ */
     static Optional<Round> hold(
             Replica replica, PeerSums peers, List<Stretch> stretches, Duration patience) {
         return cut(replica, patience)
@@ -42,12 +42,16 @@ record Round(long index, Set<MemberId> wrong, Sums own, int answers, Set<MemberI
                         });
     }
 
-    /** Whether anybody else has told anything. */
+    /**
+ * Whether any other member responded.
+ */
     boolean isTelling() {
         return answers > 0;
     }
 
-    /** What this one and another agree on. */
+    /**
+ * Keeps only the members that both rounds found corrupt.
+ */
     Round agreeing(Round other) {
         var both = new TreeSet<>(wrong);
         both.retainAll(other.wrong);
@@ -93,7 +97,9 @@ record Round(long index, Set<MemberId> wrong, Sums own, int answers, Set<MemberI
         return told;
     }
 
-    /** Its file may be on its way out, or its thread have too much to do: then it tells nothing. */
+    /**
+ * This member's hashes; empty if its file is being replaced or its thread is overloaded.
+ */
     private static CompletableFuture<Optional<Sums>> own(
             Replica replica, Sums.Question question, Duration patience) {
         return replica.upkeep()

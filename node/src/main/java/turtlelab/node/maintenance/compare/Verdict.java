@@ -10,20 +10,20 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.state.sum.Sums;
 
 /**
- * Who is wrong by what members told of one cut: whoever differs from what a majority of the voters
- * agrees on. Silence tells nothing, and a learner is judged but does not judge.
- *
- * @param voters of the whole cluster, whether they answered or not
+ * A majority vote on the hashes of one checkpoint: a member is corrupt if it differs from a majority of the voters. Unresponsive members are ignored; a learner is checked but does not vote.
+ * @param voters all voters, whether they responded or not
  */
 record Verdict(Set<MemberId> voters, Map<MemberId, Sums> told) {
-    /** Nobody when all agree; {@link MemberId#NONE} when it is not known who. */
+    /**
+ * The corrupt members; {@link MemberId#NONE} if there is a mismatch but no majority.
+ */
     Set<MemberId> wrong() {
         var wrong = new TreeSet<>(judge(words(Sums::cut)));
         for (int i = 0; i < stretches(); i++) {
             wrong.addAll(judgeVersions(i));
         }
         if (wrong.size() > 1) {
-            wrong.remove(MemberId.NONE); // One difference has shown who it is.
+            wrong.remove(MemberId.NONE); // Another hash identified the member.
         }
         return wrong;
     }
@@ -32,7 +32,9 @@ record Verdict(Set<MemberId> voters, Map<MemberId, Sums> told) {
         return told.values().stream().mapToInt(sums -> sums.versions().size()).min().orElse(0);
     }
 
-    /** A compaction that some have done since the cut leaves them other versions to sum up. */
+    /**
+ * Members that compacted since the checkpoint hash other versions, so they are grouped.
+ */
     private Set<MemberId> judgeVersions(int stretch) {
         var byCompaction =
                 told.entrySet().stream()

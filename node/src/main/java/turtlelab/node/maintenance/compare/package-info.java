@@ -1,4 +1,6 @@
-/** Finding out whether members hold the same data, who is wrong if not, and what follows. */
+/**
+ * Corruption detection: compares the members' hashes, identifies corrupt members and raises alarms.
+ */
 @NullMarked
 package turtlelab.node.maintenance.compare;
 

@@ -6,7 +6,9 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import java.util.Optional;
 import turtlelab.node.state.KvHash.Hashed;
 
-/** How members tell each other checksums, in the words of etcd's HashKV. */
+/**
+ * The JSON codec for hashes between members, with the field names of etcd's HashKV.
+ */
 final class HashJson {
     private static final ObjectMapper JSON = new ObjectMapper();
 

@@ -15,7 +15,9 @@ import turtlelab.node.peer.Problem;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.tls.PortTls;
 
-/** Asks the leader about leases over the HTTP side of its peer port, under etcd's own paths. */
+/**
+ * A forwarder of lease requests to the leader's peer port, over HTTP under etcd's paths.
+ */
 public final class LeaseCalls implements LeaderLine {
     private static final Logger LOG = LoggerFactory.getLogger(LeaseCalls.class);
 
@@ -57,7 +59,7 @@ public final class LeaseCalls implements LeaderLine {
                                 ? read.apply(answer.body())
                                 : Optional.empty();
                     } catch (IOException e) {
-                        LOG.debug("no answer from {} ({})", request.url(), Problem.of(e));
+                        LOG.debug("no response from {} ({})", request.url(), Problem.of(e));
                         return Optional.empty();
                     }
                 });

@@ -9,10 +9,7 @@ import turtlelab.node.lease.LeaseAnswer;
 import turtlelab.node.lease.LeaseQuestion;
 
 /**
- * Questions about leases as text: to {@code /leases} one id in hex per line, answered by a line
- * each; to {@code /leases/internal} one id and perhaps the word {@code keys}, answered by a line
- * for the lease and one per key in Base64. A lease is {@code LEFT GRANTED} in seconds, or {@code
- * gone}. Reading is total: whatever the text is, the result is a value or empty.
+ * The text codec of forwarded lease requests. {@code /leases} takes one hex ID per line and returns a line for each. {@code /leases/internal} takes one ID and optionally the word {@code keys}, and returns a line for the lease and one per key in Base64. A lease is {@code LEFT GRANTED} in seconds, or {@code gone}. Parsing never throws: invalid text gives an empty result.
  */
 final class LeaseText {
     private static final String GONE = "gone";
@@ -51,7 +48,9 @@ final class LeaseText {
         }
     }
 
-    /** Answers, each in a line without its keys; only those that a leader can give. */
+    /**
+ * Encodes results, one per line without keys. Accepts only those that a leader can return.
+ */
     static String answers(List<LeaseAnswer> answers) {
         var text = new StringBuilder();
         answers.forEach(answer -> text.append(line(answer)).append('\n'));
@@ -66,7 +65,9 @@ final class LeaseText {
         }
     }
 
-    /** One answer with its keys. */
+    /**
+ * Encodes one result with its keys.
+ */
     static String answer(LeaseAnswer answer) {
         var text = new StringBuilder(line(answer)).append('\n');
         if (answer instanceof LeaseAnswer.Running(_, _, var keys)) {
@@ -92,7 +93,7 @@ final class LeaseText {
             case LeaseAnswer.Running(var left, var granted, _) -> left + " " + granted;
             case LeaseAnswer.Gone _ -> GONE;
             case LeaseAnswer.Failed _, LeaseAnswer.TimedOut _ ->
-                    throw new IllegalArgumentException("no answer of a leader: " + answer);
+                    throw new IllegalArgumentException("not a result that a leader returns: " + answer);
         };
     }
 

@@ -11,7 +11,9 @@ import java.util.Optional;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
-/** The member list of the peer port: an array with unsigned numbers as identities, as in etcd. */
+/**
+ * The JSON codec of the peer port's member list: an array with unsigned numeric IDs, as in etcd.
+ */
 final class MembersJson {
     private static final ObjectMapper JSON = new ObjectMapper();
     private static final JsonNodeFactory NODES = JsonNodeFactory.instance;

@@ -24,11 +24,15 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.sum.Sums;
 import turtlelab.node.tls.PortTls;
 
-/** Asks the HTTP side of other members' peer ports, each call on a virtual thread of its own. */
+/**
+ * An HTTP client for other members' peer ports. Each call runs on its own virtual thread.
+ */
 public final class PeerCalls implements RemoteCluster, LeaderCalls, PeerHashes, PeerSums {
     private static final Logger LOG = LoggerFactory.getLogger(PeerCalls.class);
 
-    /** Of a member that listens and is busy; a closed port is told at once. */
+    /**
+ * For a member that listens but is busy; a closed port fails at once.
+ */
     private static final Duration ANSWER = Duration.ofSeconds(8);
 
     private static final Duration HASH = Duration.ofMinutes(1);
@@ -103,7 +107,9 @@ public final class PeerCalls implements RemoteCluster, LeaderCalls, PeerHashes, 
                 });
     }
 
-    /** Another member that took over the address would tell of other data, so its id is checked. */
+    /**
+ * Checks the member ID, since another member may have taken over the address.
+ */
     @Override
     public CompletableFuture<Optional<Sums>> sums(
             MemberInfo member, Sums.Question question, Duration patience) {
@@ -116,7 +122,7 @@ public final class PeerCalls implements RemoteCluster, LeaderCalls, PeerHashes, 
                                         ? SumsText.read(member.id(), answer.body())
                                         : Optional.<Sums>empty();
                             } catch (IOException e) {
-                                LOG.debug("no sums from {} ({})", url, Problem.of(e));
+                                LOG.debug("no state hashes from {} ({})", url, Problem.of(e));
                                 return Optional.<Sums>empty();
                             }
                         })

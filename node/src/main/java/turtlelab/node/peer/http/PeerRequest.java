@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.tls.PortTls;
 
 /**
- * One question to another member's peer port. The JDK's old client serves here, because the new one
- * costs half a second of a start on a small machine.
- *
- * @param patience how long the answer may take, once there is a connection
+ * An HTTP request to another member's peer port. It uses the JDK's old client, because the new one adds half a second to startup on a small machine.
+ * @param patience the response timeout, once connected
  */
 record PeerRequest(String method, String url, String body, Duration patience) {
     private static final Duration CONNECT = Duration.ofSeconds(1);
     private static final int LONGEST_ANSWER = 64 << 20;
 
-    /** What came back, whatever the status code. */
+    /**
+ * A response with any status code.
+ */
     record Answer(int status, String clusterId, String body) {}
 
     static PeerRequest get(String url, Duration patience) {
@@ -31,7 +31,9 @@ record PeerRequest(String method, String url, String body, Duration patience) {
         return new PeerRequest("POST", url, body, patience);
     }
 
-    /** Asks and waits; the connection is kept for the next question to the same member. */
+    /**
+ * Sends the request and blocks. The connection is reused for the same member.
+ */
     Answer call(PortTls tls) throws IOException {
         var connection = tls.now().open(URI.create(url));
         connection.setRequestMethod(method);
@@ -39,7 +41,7 @@ record PeerRequest(String method, String url, String body, Duration patience) {
         connection.setConnectTimeout((int) (method.equals("POST") ? patience : CONNECT).toMillis());
         connection.setReadTimeout((int) patience.toMillis());
         connection.setInstanceFollowRedirects(false);
-        if (method.equals("POST")) { // what is streamed, the JDK does not send again
+        if (method.equals("POST")) { // the JDK does not retry a streamed request
             var bytes = body.getBytes(StandardCharsets.UTF_8);
             connection.setDoOutput(true);
             connection.setFixedLengthStreamingMode(bytes.length);
@@ -63,7 +65,7 @@ record PeerRequest(String method, String url, String body, Duration patience) {
     private static String text(@Nullable InputStream body) throws IOException {
         var bytes = body == null ? new byte[0] : body.readNBytes(LONGEST_ANSWER);
         if (bytes.length == LONGEST_ANSWER) {
-            throw new IOException("an answer without end");
+            throw new IOException("the response is too large");
         }
         return new String(bytes, StandardCharsets.UTF_8);
     }

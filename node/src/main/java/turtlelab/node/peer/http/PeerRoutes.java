@@ -15,7 +15,9 @@ import turtlelab.node.member.Members.Answer;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.KvHash;
 
-/** The HTTP side of the peer port: what members ask each other outside of the Raft stream. */
+/**
+ * The HTTP routes of the peer port, for requests between members outside the Raft stream.
+ */
 public final class PeerRoutes {
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
     public static final String KEEPALIVES = "/leases";
@@ -58,7 +60,9 @@ public final class PeerRoutes {
         request.header(CLUSTER_ID, clusterId()).contentType("application/json").result(listing());
     }
 
-    /** The members as JSON, with {@link #CLUSTER_ID} beside it: what joiners ask for. */
+    /**
+ * The member list that joining members request, as JSON. It is sent with {@link #CLUSTER_ID}.
+ */
     private String listing() {
         return MembersJson.write(members.list().list()) + "\n";
     }
@@ -84,7 +88,9 @@ public final class PeerRoutes {
         }
     }
 
-    /** Completes within seconds, and never fails: a member that cannot tell says so. */
+    /**
+ * Completes within seconds and never fails; unavailable hashes give an error response.
+ */
     private CompletableFuture<TextAnswer> sums(String query) {
         var question = SumsText.question(query);
         if (question.isEmpty()) {
@@ -168,7 +174,9 @@ public final class PeerRoutes {
         request.status(405).header("Allow", "GET").result("Method Not Allowed\n");
     }
 
-    /** As the header has it. */
+    /**
+ * The cluster ID in the header's format.
+ */
     private String clusterId() {
         return "%016x".formatted(replica.clusterId().value());
     }

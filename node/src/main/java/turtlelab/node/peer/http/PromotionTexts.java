@@ -3,7 +3,9 @@ package turtlelab.node.peer.http;
 import java.util.Optional;
 import turtlelab.node.state.Rejection;
 
-/** How one member tells another why it did not promote a learner: etcd's status codes and texts. */
+/**
+ * The mapping between rejected learner promotions and etcd's HTTP status codes and texts.
+ */
 final class PromotionTexts {
     private static final String NOT_READY =
             "etcdserver: can only promote a learner member which is in sync with leader";
@@ -29,7 +31,9 @@ final class PromotionTexts {
                 : new Wire(500, NOT_ENOUGH);
     }
 
-    /** The reason behind a status code and text; empty when it is none of them. */
+    /**
+ * The rejection for a status code and text; empty if it is unknown.
+ */
     static Optional<Rejection> read(int status, String text) {
         if (status == 404) {
             return Optional.of(Rejection.MEMBER_NOT_FOUND);

@@ -10,9 +10,7 @@ import turtlelab.node.state.sum.Stretch;
 import turtlelab.node.state.sum.Sums;
 
 /**
- * How members ask each other for sums of their data, and tell them: numbers with colons between
- * them. A release that sums up anything else than this one does needs another {@link #PATH}, for
- * its sums would differ though the data do not.
+ * The text codec of state hash requests and responses: colon-separated numbers. A release that changes what is hashed needs a new {@link #PATH}, because equal data would give different hashes.
  */
 public final class SumsText {
     public static final String PATH = "/members/sums/1";
@@ -25,7 +23,9 @@ public final class SumsText {
 
     private SumsText() {}
 
-    /** The query of a question. */
+    /**
+ * Encodes a request as a query string.
+ */
     static String write(Sums.Question question) {
         return "index=%d&of=%s"
                 .formatted(
@@ -35,7 +35,9 @@ public final class SumsText {
                                 .collect(Collectors.joining(",")));
     }
 
-    /** The question; empty when it is none. */
+    /**
+ * Parses a request; empty if it is malformed.
+ */
     public static Optional<Sums.Question> question(String query) {
         var found = QUESTION.matcher(query);
         if (!found.matches()) {
@@ -51,14 +53,18 @@ public final class SumsText {
                 : Optional.of(new Sums.Question(Long.parseLong(found.group(1)), stretches));
     }
 
-    /** What a member tells. */
+    /**
+ * Encodes a member's response.
+ */
     public static String write(MemberId member, Sums sums) {
         return sums.versions().stream()
                 .map(it -> " " + it.crc() + ":" + it.next() + ":" + it.compacted())
                 .collect(Collectors.joining("", member + " " + sums.cut(), ""));
     }
 
-    /** What this member told; empty when it was somebody else, or tells nothing. */
+    /**
+ * Parses a response; empty if it is malformed or from another member.
+ */
     static Optional<Sums> read(MemberId member, String text) {
         var found = ANSWER.matcher(text.strip());
         if (!found.matches() || !found.group(1).equals(member.hex())) {

@@ -1,4 +1,6 @@
-/** The HTTP side of the peer port: the member listing, promotion, health; and who asks for them. */
+/**
+ * The HTTP routes of the peer port (member list, promotion, health) and their clients.
+ */
 @NullMarked
 package turtlelab.node.peer.http;
 

@@ -5,9 +5,7 @@ import java.util.Deque;
 import turtlelab.node.base.Time;
 
 /**
- * One follower's acknowledgements as its leader sees them. An append is a success when the follower
- * has its entries on disk, which takes its latency; it is a failure when the connection is lost
- * before that, or when so many later ones wait that nobody will ever know.
+ * The leader's tracker of one follower's acknowledgements. An append succeeds when the follower has its entries on disk, which gives a latency sample. It fails if the connection is lost first, or if too many later appends are pending.
  */
 final class Acknowledgements {
     static final int MOST_WAITING = 1024;
@@ -51,7 +49,9 @@ final class Acknowledgements {
         }
     }
 
-    /** The oldest one was answered, if only by a refusal. */
+    /**
+ * The oldest append was rejected, which still counts as a response.
+ */
     synchronized void refused() {
         reachable = true;
         if (!waiting.isEmpty()) {
@@ -69,7 +69,9 @@ final class Acknowledgements {
         waiting.clear();
     }
 
-    /** This member does not lead any more: what it sent is of no account. */
+    /**
+ * Discards the pending appends when this member is no longer the leader.
+ */
     synchronized void forget() {
         waiting.clear();
     }

@@ -9,11 +9,12 @@ import turtlelab.node.consensus.Entry;
 import turtlelab.node.consensus.Message;
 
 /**
- * The appends between this member and the others since it started; of heartbeats only those that
- * were late are counted, as in etcd. Any thread.
+ * Statistics of the AppendEntries traffic between this member and the others since startup. Heartbeats are counted only when late, as in etcd. Thread-safe.
  */
 public final class AppendTraffic {
-    /** About what an append weighs without its entries. */
+    /**
+ * The approximate size of an append without its entries.
+ */
     private static final int OVERHEAD_BYTES = 64;
 
     private final Time time;
@@ -24,10 +25,9 @@ public final class AppendTraffic {
     private final Punctuality punctuality;
 
     /**
-     * Nothing has passed yet.
-     *
-     * @param heartbeat between two heartbeats of a leader
-     */
+ * Creates empty statistics.
+ * @param heartbeat the heartbeat interval
+ */
     public AppendTraffic(Time time, Duration heartbeat) {
         this.time = time;
         this.punctuality = new Punctuality(time, heartbeat);
@@ -35,7 +35,9 @@ public final class AppendTraffic {
         this.received = new Flow(time);
     }
 
-    /** How many ever, and per second of late. */
+    /**
+ * The total count and the recent rates.
+ */
     public record Figures(long count, double perSecond, double bytesPerSecond) {}
 
     /** From sending to acknowledgement, in milliseconds; all 0 before the first. */
@@ -49,7 +51,9 @@ public final class AppendTraffic {
     /** What this member as a leader knows of a follower. */
     public record Follower(Latency latency, long failures, long successes) {}
 
-    /** A message goes out. */
+    /**
+ * Records an outgoing message.
+ */
     public void sending(Message message) {
         if (message instanceof Message.Append append) {
             sent.passed(size(append));
@@ -64,7 +68,9 @@ public final class AppendTraffic {
         return punctuality.late();
     }
 
-    /** A message came in. */
+    /**
+ * Records an incoming message.
+ */
     public void received(Message message) {
         switch (message) {
             case Message.Append append -> {
@@ -92,12 +98,16 @@ public final class AppendTraffic {
         }
     }
 
-    /** The connection to a member is there. */
+    /**
+ * Records that a member is reachable.
+ */
     public void reached(MemberId peer) {
         of(peer).reached();
     }
 
-    /** The connection to a member is gone, and with it what was on the way. */
+    /**
+ * Records that the connection to a member was lost, with the appends in flight.
+ */
     public void lost(MemberId peer) {
         of(peer).lost();
     }

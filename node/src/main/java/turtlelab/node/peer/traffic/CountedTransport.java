@@ -5,7 +5,9 @@ import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.engine.Transport;
 
-/** Counts what goes out before it does. */
+/**
+ * A transport that records each outgoing message before it sends it.
+ */
 public record CountedTransport(Transport carrier, AppendTraffic traffic) implements Transport {
     @Override
     public void send(MemberId to, Message message) {

@@ -5,9 +5,13 @@ import java.util.Deque;
 import java.util.concurrent.TimeUnit;
 import turtlelab.node.base.Time;
 
-/** Appends in one direction: how many ever, and how fast the newest ones followed each other. */
+/**
+ * A meter of appends in one direction: their total count and recent rate.
+ */
 final class Flow {
-    /** So many of the newest make the rate, as in etcd. */
+    /**
+ * The number of recent appends that the rate is based on, as in etcd.
+ */
     private static final int SAMPLE = 200;
 
     private static final long QUIET_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -32,7 +36,9 @@ final class Flow {
         }
     }
 
-    /** What can be said of it now; after a second of silence the rates are 0. */
+    /**
+ * The current rates; 0 after a second without appends.
+ */
     synchronized AppendTraffic.Figures figures() {
         var first = newest.peekFirst();
         var last = newest.peekLast();

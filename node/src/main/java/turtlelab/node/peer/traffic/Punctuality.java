@@ -9,9 +9,7 @@ import turtlelab.node.base.Time;
 import turtlelab.node.consensus.Message;
 
 /**
- * Counts the heartbeats that a leader sent too late: more than two intervals after the one before,
- * to the same member and in the same term, as etcd reckons it. A machine without processor time for
- * its leader, or a paused one, is seen by that. Any thread.
+ * A counter of late heartbeats. As in etcd, one is late if it is sent more than two intervals after the previous one to the same member in the same term. This reveals a leader that is paused or short of CPU. Thread-safe.
  */
 final class Punctuality {
     private final Time time;

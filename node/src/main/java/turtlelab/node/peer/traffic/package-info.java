@@ -1,4 +1,6 @@
-/** How many appends go out and come in, how fast, and how soon followers acknowledge them. */
+/**
+ * Statistics of AppendEntries traffic: counts, rates and acknowledgement latency.
+ */
 @NullMarked
 package turtlelab.node.peer.traffic;
 

@@ -8,9 +8,7 @@ import java.util.concurrent.TimeUnit;
 import turtlelab.node.state.sum.Cut;
 
 /**
- * The last few cuts of this member's state, for those who compare members. One that this member has
- * not come to yet is waited for a little; one that it never made, because a leader's image took it
- * beyond that entry, is told as missing. Any thread.
+ * The last few hash checkpoints of this member, for the corruption check. A request for a future checkpoint waits briefly; one that was skipped by installing a leader's snapshot is reported as missing. Thread-safe.
  */
 final class Cuts {
     private static final int KEPT = 4;
@@ -30,7 +28,9 @@ final class Cuts {
                                                 : Optional.empty()));
     }
 
-    /** Who need not wait any longer. */
+    /**
+ * Stores the checkpoint and returns the waiters that are now due.
+ */
     private synchronized Map<Long, CompletableFuture<Optional<Cut>>> note(Cut cut) {
         made.put(cut.index(), cut);
         if (made.size() > KEPT) {
@@ -42,7 +42,9 @@ final class Cuts {
         return due;
     }
 
-    /** The cut behind an entry; empty when there is none, or none in time. */
+    /**
+ * The checkpoint after an entry; empty if there is none, or on timeout.
+ */
     synchronized CompletableFuture<Optional<Cut>> at(long index) {
         var cut = made.get(index);
         var isOver = !made.isEmpty() && made.lastKey() > index;

@@ -4,9 +4,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
 /**
- * One defragmentation, in rounds. Each writes some live data together, makes that durable, and only
- * then gives free space at the end of the file back: what the last durable commit needs is never
- * moved. Ends when rounds make it no smaller.
+ * One defragmentation, in rounds. Each round rewrites some live data, syncs it, and only then releases free space at the end of the file, so data of the last durable commit is never moved. Stops when rounds no longer shrink the file.
  */
 final class Defragmentation {
     private static final int REWRITE_BYTES = 4 << 20;
@@ -21,8 +19,9 @@ final class Defragmentation {
     private int idle;
 
     /**
-     * @param aside does what is slow
-     */
+ * 
+ * @param aside runs the slow steps
+ */
     Defragmentation(Inside inside, Errands errands, Executor aside) {
         this.inside = inside;
         this.errands = errands;

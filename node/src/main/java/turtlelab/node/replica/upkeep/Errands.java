@@ -7,7 +7,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** Things to be done on the apply thread, between two batches, for somebody who waits for them. */
+/**
+ * An executor of tasks on the apply thread, between two batches, with a future for each result.
+ */
 record Errands(Inside inside) {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
@@ -21,10 +23,9 @@ record Errands(Inside inside) {
     }
 
     /**
-     * Gets something there.
-     *
-     * @param unwanted gets it when nobody waits any more
-     */
+ * Computes a value on the apply thread.
+ * @param unwanted receives the value if the caller no longer waits
+ */
     <T> CompletableFuture<T> get(Supplier<T> source, Consumer<T> unwanted) {
         var answer = new CompletableFuture<T>();
         var taken =
@@ -37,7 +38,7 @@ record Errands(Inside inside) {
                         });
         if (!taken) {
             answer.completeExceptionally(
-                    new RejectedExecutionException("the member stops, or has too much to do"));
+                    new RejectedExecutionException("the member is stopping or overloaded"));
         }
         return answer.orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     }

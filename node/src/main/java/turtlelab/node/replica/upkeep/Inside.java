@@ -4,7 +4,9 @@ import turtlelab.node.state.State;
 import turtlelab.node.storage.ImageReader;
 import turtlelab.node.storage.Storage;
 
-/** What upkeep needs of the replica it belongs to. */
+/**
+ * The operations that maintenance needs from its replica.
+ */
 public interface Inside {
     /** Any thread. */
     State state();
@@ -12,19 +14,27 @@ public interface Inside {
     /** Any thread. */
     Storage storage();
 
-    /** Runs something on the apply thread, between batches; false when it will not. Any thread. */
+    /**
+ * Runs a task on the apply thread, between batches; false if it is rejected. Any thread.
+ */
     boolean betweenBatches(Runnable errand);
 
-    /** Publishes again, which does a part of a compaction. Apply thread. */
+    /**
+ * Publishes the state again, which advances a running compaction. Apply thread.
+ */
     void publish();
 
     /** Commits everything applied. Apply thread. */
     void commit();
 
-    /** Commits everything applied and gives free space of the file back. Apply thread. */
+    /**
+ * Commits everything applied and releases the file's free space. Apply thread.
+ */
     void shrink();
 
-    /** An image of everything applied. Apply thread. */
+    /**
+ * A snapshot of everything applied. Apply thread.
+ */
     ImageReader image();
 
     /** Forces the last commit to disk. Any thread but the apply thread; slow. */

@@ -6,16 +6,14 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.kv.index.NameRoom;
 
 /**
- * Memory of this process outside its heap: as much as {@code -XX:MaxDirectMemorySize} lets it have,
- * which is the size of the heap unless somebody says otherwise. When that is reached the JVM
- * collects first, and so frees what nobody reaches.
+ * An allocator of off-heap memory, limited by {@code -XX:MaxDirectMemorySize} (by default the heap size). At the limit the JVM first runs a garbage collection, which frees unreachable segments.
  */
 public final class OutsideHeap implements NameRoom {
     @Override
     public @Nullable MemorySegment take(int bytes) {
         try {
             return Arena.ofAuto().allocate(bytes);
-        } catch (OutOfMemoryError _) { // Not of the heap: nothing is lost, and names fit there too.
+        } catch (OutOfMemoryError _) { // Only direct memory is exhausted; the keys can go on the heap instead.
             return null;
         }
     }

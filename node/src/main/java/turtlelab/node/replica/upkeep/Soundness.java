@@ -3,26 +3,30 @@ package turtlelab.node.replica.upkeep;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * Whether clients may be told what is in this member's copy of the state. After a start that is
- * open until it has been compared with the others' copies; whoever is asked meanwhile waits. Any
- * thread.
+ * A gate that decides whether this member's state may be served to clients. After a start, requests wait until the state has been compared with the other members'. Thread-safe.
  */
 public final class Soundness {
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
     private volatile boolean wrong;
 
-    /** From now on it is not known. Before anybody is served. */
+    /**
+ * Marks the state as unverified. Call before serving any client.
+ */
     public void doubt() {
         settled = new CompletableFuture<>();
     }
 
-    /** Nothing speaks against this copy any more, or nobody can tell. */
+    /**
+ * Opens the gate: the check found no mismatch, or was inconclusive.
+ */
     public void trust() {
         wrong = false;
         settled.complete(null);
     }
 
-    /** This copy is wrong: it must not be shown to anybody. */
+    /**
+ * Marks the state as corrupt, so that it is not served.
+ */
     public void condemn() {
         wrong = true;
         settled.complete(null);
@@ -32,12 +36,16 @@ public final class Soundness {
         return wrong;
     }
 
-    /** Whether somebody who asks now has to wait. */
+    /**
+ * Whether requests have to wait for the check.
+ */
     public boolean isOpen() {
         return !settled.isDone();
     }
 
-    /** Completes when it is known, or when it was waited long enough for that. */
+    /**
+ * Completes when the check has finished or timed out.
+ */
     public CompletableFuture<Void> settled() {
         return settled.copy();
     }

@@ -16,12 +16,7 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.index.KeyMemory;
 
 /**
- * Watches this member's quota and what its keys take of its memory. What would not fit is not even
- * proposed; the alarm that it raises then stops such commands on every member alike, also those
- * under way. Any thread.
- *
- * <p>What counts of the file is live data as of the last commit: space that is free again needs no
- * defragmentation to be used, and a commit is never far away.
+ * A monitor of this member's backend quota and key memory. A command that would exceed them is not proposed; the alarm it raises then rejects such commands on every member, including those in flight. Thread-safe. <p>The quota counts live data as of the last commit: freed space is reusable without defragmentation, and commits are frequent.
  */
 public final class SpaceGuard {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceGuard.class);
@@ -34,18 +29,16 @@ public final class SpaceGuard {
     private final AtomicBoolean told = new AtomicBoolean();
 
     /**
-     * How much there may be.
-     *
-     * @param fileBytes live data in the state's file; negative for no bound
-     * @param keys memory for all keys that history knows
-     */
+ * The quotas.
+ * @param fileBytes live data in the state file; negative for no limit
+ * @param keys memory for all keys in the history
+ */
     public record Limits(long fileBytes, KeyMemory keys) {}
 
     /**
-     * A guard.
-     *
-     * @param door where commands are proposed
-     */
+ * Creates a monitor.
+ * @param door proposes commands
+ */
     public SpaceGuard(
             MemberId self,
             Limits limits,
@@ -57,7 +50,9 @@ public final class SpaceGuard {
         this.door = door;
     }
 
-    /** Why a command must not be proposed. The alarm is on when the answer is there. */
+    /**
+ * The rejection of a command that exceeds the quota. The alarm is active when the future completes.
+ */
     public Optional<CompletableFuture<Rejection>> refusal(Command command) {
         var growth = Growth.of(command);
         if (growth == 0 || fits(growth)) {
@@ -69,7 +64,9 @@ public final class SpaceGuard {
                         : raise().thenApply(_ -> Rejection.NO_SPACE));
     }
 
-    /** Raises the alarm also when others' commands have filled this member. Timer thread. */
+    /**
+ * Raises the alarm if commands proposed by other members have filled this one. Timer thread.
+ */
     public void tick() {
         if (isRaised()) {
             return;
@@ -85,9 +82,8 @@ public final class SpaceGuard {
     }
 
     /**
-     * A compaction keeps what was deleted in its very revision: for that to go, too, the next one
-     * needs a newer revision, which a request has to make.
-     */
+ * A compaction keeps keys deleted at exactly its revision. Removing them takes a compaction at a newer revision, so one more write must be allowed.
+ */
     private boolean isWaitingForARevision() {
         var kv = inside.state().kv();
         return kv.compactedRevision() == kv.revision();
@@ -116,9 +112,7 @@ public final class SpaceGuard {
         var keys = keys();
         if (keys.exceeds(limits.keys)) {
             LOG.warn(
-                    "no space: the {} keys that history knows take {} MB of the heap (at most {})"
-                            + " and {} MB outside it (at most {}); compact and disarm the alarm, or"
-                            + " give this member a larger heap (TURTLED_HEAP)",
+                    "no space: the {} keys in the history use {} MB of heap (limit {}) and {} MB off-heap (limit {}); compact and disarm the alarm, or give this member a larger heap (TURTLED_HEAP)",
                     inside.state().kv().keys(),
                     keys.heapBytes() >> 20,
                     limits.keys.heapBytes() >> 20,
@@ -126,8 +120,7 @@ public final class SpaceGuard {
                     limits.keys.outsideBytes() >> 20);
         } else {
             LOG.warn(
-                    "no space: the state's file has come to its quota of {} bytes; compact and"
-                            + " disarm the alarm, or give it more (--quota-backend-bytes)",
+                    "no space: the state file has reached its quota of {} bytes; compact and disarm the alarm, or raise --quota-backend-bytes",
                     limits.fileBytes);
         }
     }

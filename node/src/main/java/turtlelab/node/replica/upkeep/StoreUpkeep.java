@@ -16,8 +16,7 @@ import turtlelab.node.state.sum.Sums;
 import turtlelab.node.storage.ImageReader;
 
 /**
- * Upkeep of a replica's storage: slow reading on thread {@code upkeep}, changes of the file in
- * short errands on the apply thread, so that requests pass in between.
+ * Maintenance of a replica's storage. Slow reads run on the {@code maintenance} thread; file changes run as short tasks on the apply thread, so that requests proceed in between.
  */
 public final class StoreUpkeep implements Upkeep, AutoCloseable {
     private static final int MOST_WAITING = 16;
@@ -37,14 +36,13 @@ public final class StoreUpkeep implements Upkeep, AutoCloseable {
     public StoreUpkeep(Inside inside, Crew crew, Time time) {
         this.inside = inside;
         this.time = time;
-        this.thread = crew.worker("upkeep", MOST_WAITING);
+        this.thread = crew.worker("maintenance", MOST_WAITING);
         this.errands = new Errands(inside);
     }
 
     /**
-     * Goes on with a compaction also while nothing is applied, a tenth of the time. Timer thread,
-     * ten times a second.
-     */
+ * Advances a compaction even while nothing is applied, using a tenth of the time. Timer thread, ten times a second.
+ */
     public void tick() {
         if (inside.state().isCompacting()) {
             if (compactingFurther.compareAndSet(false, true)
@@ -71,9 +69,8 @@ public final class StoreUpkeep implements Upkeep, AutoCloseable {
     }
 
     /**
-     * What to do at the end of the batch where members are compared behind a command that was just
-     * applied. Apply thread.
-     */
+ * If the command just applied requests a hash checkpoint, returns the action that publishes it at the end of the batch. Apply thread.
+ */
     public Optional<Runnable> cut(Command command, long index) {
         if (!command.equals(Cut.HERE)) {
             return Optional.empty();
@@ -127,7 +124,9 @@ public final class StoreUpkeep implements Upkeep, AutoCloseable {
         return figures;
     }
 
-    /** Refuses new work; whoever reads now finds the storage retired. */
+    /**
+ * Rejects new work; running reads find the storage retired.
+ */
     @Override
     public void close() {
         thread.dismiss();

@@ -7,37 +7,44 @@ import turtlelab.node.state.sum.Sums;
 import turtlelab.node.storage.ImageReader;
 
 /**
- * Looking after this member's own copy of the state. Nothing here needs a quorum or blocks the
- * caller. What is slow runs on one thread, a few waiting for it; more fail with {@link
- * java.util.concurrent.RejectedExecutionException}.
+ * Maintenance operations on this member's local state. None needs a quorum or blocks the caller. Slow ones run on one thread with a short queue; when it is full they fail with {@link java.util.concurrent.RejectedExecutionException}.
  */
 public interface Upkeep {
     /** A checksum of the v3 key space up to a revision; 0 for the newest. */
     CompletableFuture<KvHash> kvHash(long revision);
 
-    /** A checksum of everything replicated, at a moment of its choice. */
+    /**
+ * A checksum of all replicated state, at an unspecified moment.
+ */
     CompletableFuture<Integer> hash();
 
     /**
-     * Checksums of this copy at a cut; empty when it was never at that entry, or is not in time.
-     */
+ * The local hashes at a checkpoint; empty if this member skipped that entry or does not reach it in time.
+ */
     CompletableFuture<Optional<Sums>> sums(Sums.Question question);
 
-    /** Whether this copy may be shown to clients. */
+    /**
+ * The gate that decides whether the local state may be served.
+ */
     Soundness soundness();
 
     /**
-     * A pinned image of everything, which the caller must close. It holds back disk space until
-     * then.
-     */
+ * A pinned snapshot of the whole state, which the caller must close. It retains disk space until then.
+ */
     CompletableFuture<ImageReader> image();
 
-    /** Completes when nothing is left to remove of what compactions have made unreachable here. */
+    /**
+ * Completes when all compacted revisions have been physically removed on this member.
+ */
     CompletableFuture<Void> compacted();
 
-    /** Makes the state's file as small as its live data allows; requests go on meanwhile. */
+    /**
+ * Shrinks the state file to its live data; requests continue meanwhile.
+ */
     CompletableFuture<Void> defragment();
 
-    /** How long these things took since the start. */
+    /**
+ * Durations of these operations since startup.
+ */
     UpkeepFigures figures();
 }

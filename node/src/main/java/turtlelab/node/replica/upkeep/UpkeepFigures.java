@@ -4,11 +4,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import turtlelab.node.base.Durations;
 
 /**
- * How long upkeep took, since the start. Any thread.
- *
- * @param hashes of everything
+ * Durations of maintenance operations since startup. Thread-safe.
+ * @param hashes of the whole state
  * @param kvHashes of the v3 key space
- * @param defragmenting defragmentations under way
+ * @param defragmenting defragmentations in progress
  */
 public record UpkeepFigures(
         Durations hashes,
@@ -18,7 +17,9 @@ public record UpkeepFigures(
     private static final double HASH_SECONDS = 0.01;
     private static final double DEFRAGMENTATION_SECONDS = 0.1;
 
-    /** Nothing yet. */
+    /**
+ * Creates empty metrics.
+ */
     public UpkeepFigures() {
         this(
                 Durations.from(HASH_SECONDS, 15),

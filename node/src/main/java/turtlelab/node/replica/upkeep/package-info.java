@@ -1,4 +1,6 @@
-/** What a member does with its own copy of the state: hashes, images, defragmentation, quota. */
+/**
+ * Maintenance of a member's local state: hashes, snapshots, defragmentation, quota.
+ */
 @NullMarked
 package turtlelab.node.replica.upkeep;
 

@@ -5,7 +5,9 @@ import turtlelab.node.state.auth.AccountChange;
 import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.auth.Permission;
 
-/** Changes of v3 accounts, and those who ask, as they stand in the log. */
+/**
+ * The log encoding of v3 auth changes and of a request's authenticated user.
+ */
 final class AccountCodec {
     private static final List<Asker.Proof> PROOFS =
             List.of(

@@ -8,9 +8,7 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.v2.V2Command;
 
 /**
- * Commands as they stand in the log: form (1 byte), proposal id (16 bytes), command, and who asks
- * for it unless that is nobody. Decoding is total: it gives a command or throws {@link
- * MalformedCommand}.
+ * The log encoding of commands: format version (1 byte), proposal id (16 bytes), command, and the authenticated user if any. Decoding is total: it returns a command or throws {@link MalformedCommand}.
  */
 public final class CommandCodec {
     private static final int FORM = 1;
@@ -30,7 +28,7 @@ public final class CommandCodec {
     private static final int CHANGE_ACCOUNTS = 23;
     private static final int LOG_IN = 24;
 
-    // Where the tags of the command and of its operation stand, behind the form and the id.
+    // Offsets of the command's tag and its operation's tag, after the format version and the id.
     private static final int KIND = 17;
     private static final int OPERATION = 18;
 
@@ -38,7 +36,9 @@ public final class CommandCodec {
 
     private CommandCodec() {}
 
-    /** A command with the id of who waits for it. */
+    /**
+ * A command with its proposal id.
+ */
     public record Proposal(ProposalId id, Command command) {}
 
     public static Bytes encode(ProposalId id, Command command) {
@@ -88,12 +88,14 @@ public final class CommandCodec {
                 && bytes.at(OPERATION) == OperationCodec.PUT;
     }
 
-    /** The command in the bytes, or why there is none. */
+    /**
+ * Decodes a log entry.
+ */
     public static Proposal decode(Bytes bytes) throws MalformedCommand {
         var in = new FieldReader(bytes);
         var form = in.tag();
         if (form != FORM) {
-            throw new MalformedCommand("form " + form + " is not known to this version");
+            throw new MalformedCommand("format " + form + " is not known to this version");
         }
         var id = ProposalId.read(in);
         var command = command(in);
@@ -130,12 +132,12 @@ public final class CommandCodec {
         };
     }
 
-    @SuppressWarnings("EnumOrdinal") // the order is the wire form, as the enum says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the wire format, as the enum documents
     private static void write(FieldWriter out, RaisedAlarm alarm) {
         out.tag(alarm.alarm().ordinal()).fixed(alarm.member().value());
     }
 
-    @SuppressWarnings("EnumOrdinal") // the order is the wire form, as the enum says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the wire format, as the enum documents
     private static RaisedAlarm alarm(FieldReader in) throws MalformedCommand {
         var alarm = Alarm.values()[in.choice(Alarm.values().length)];
         return new RaisedAlarm(new MemberId(in.fixed()), alarm);

@@ -10,8 +10,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * Reads what {@link FieldWriter} wrote. Total: whatever the bytes are, every method gives a value
- * or throws {@link MalformedCommand}, and memory is taken only for bytes that are there.
+ * A reader for the output of {@link FieldWriter}. For any input, every method returns a value or throws {@link MalformedCommand}, and allocates only for bytes that are present.
  */
 final class FieldReader {
     private final ByteBuffer in;
@@ -29,7 +28,9 @@ final class FieldReader {
         return choice(2) == 1;
     }
 
-    /** A tag that counts from 0 up to a bound, which is excluded. */
+    /**
+ * Reads a tag from 0 (inclusive) to the bound (exclusive).
+ */
     int choice(int bound) throws MalformedCommand {
         var tag = tag();
         if (tag >= bound) {
@@ -47,7 +48,7 @@ final class FieldReader {
                 return number;
             }
         }
-        throw new MalformedCommand("a number without end");
+        throw new MalformedCommand("unterminated varint");
     }
 
     long fixed() throws MalformedCommand {
@@ -69,7 +70,7 @@ final class FieldReader {
             CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(raw);
             return text.toString();
         } catch (CharacterCodingException _) {
-            throw new MalformedCommand("a text that is not UTF-8");
+            throw new MalformedCommand("invalid UTF-8");
         }
     }
 
@@ -81,7 +82,9 @@ final class FieldReader {
         return list(FieldReader::text);
     }
 
-    /** As many elements as were announced; each takes at least one byte. */
+    /**
+ * Reads a count and that many elements; each takes at least one byte.
+ */
     <T> List<T> list(Element<T> element) throws MalformedCommand {
         var count = length();
         var list = new ArrayList<T>(Math.min(count, 1024));
@@ -97,7 +100,7 @@ final class FieldReader {
 
     void end() throws MalformedCommand {
         if (in.hasRemaining()) {
-            throw new MalformedCommand(in.remaining() + " bytes too many");
+            throw new MalformedCommand(in.remaining() + " trailing bytes");
         }
     }
 
@@ -117,7 +120,7 @@ final class FieldReader {
 
     private void need(int count) throws MalformedCommand {
         if (in.remaining() < count) {
-            throw new MalformedCommand("it ends too early");
+            throw new MalformedCommand("unexpected end of data");
         }
     }
 }

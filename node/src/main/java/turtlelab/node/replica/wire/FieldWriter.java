@@ -6,7 +6,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
-/** Writes the fields of a command into a growing array; whole numbers as varints. */
+/**
+ * A writer of command fields into a growing array; integers are varints.
+ */
 final class FieldWriter {
     private byte[] array;
     private int size;

@@ -1,6 +1,8 @@
 package turtlelab.node.replica.wire;
 
-/** Bytes in the log that are not a command of a form known here. */
+/**
+ * Thrown when a log entry is not a command in a known format.
+ */
 public final class MalformedCommand extends Exception {
     private static final long serialVersionUID = 1;
 

@@ -7,7 +7,9 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.Peer;
 
-/** The membership as it stands beside the applied index in the state file. */
+/**
+ * The encoding of the membership, which is stored with the applied index in the state file.
+ */
 public final class MembershipCodec {
     private MembershipCodec() {}
 
@@ -22,7 +24,9 @@ public final class MembershipCodec {
         return out.finish();
     }
 
-    /** Empty bytes stand for nobody. */
+    /**
+ * Empty bytes decode to the empty membership.
+ */
     public static Membership decode(Bytes bytes) throws MalformedCommand {
         if (bytes.isEmpty()) {
             return Membership.EMPTY;

@@ -10,7 +10,9 @@ import turtlelab.node.state.kv.RangeOptions;
 import turtlelab.node.state.kv.RangeOptions.SortOrder;
 import turtlelab.node.state.kv.RangeOptions.SortTarget;
 
-/** v3 operations as fields. The orders of constants below are the wire's: append only. */
+/**
+ * The log encoding of v3 operations. The order of the constants below is the wire format: append only.
+ */
 final class OperationCodec {
     static final int PUT = 0;
     private static final int DELETE = 1;

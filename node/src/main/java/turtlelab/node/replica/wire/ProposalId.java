@@ -5,8 +5,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 
 /**
- * Who waits for an entry: the member that proposed it and a number that it never gives twice, not
- * even after a restart.
+ * The id of a proposal: the proposing member and a sequence number that it never reuses, even after a restart.
  */
 public record ProposalId(MemberId origin, long sequence) {
     /** As the context of a membership change. */
@@ -15,9 +14,8 @@ public record ProposalId(MemberId origin, long sequence) {
     }
 
     /**
-     * Reads the context of a membership change; empty for one that nobody proposed through a
-     * replica, such as those of the bootstrap.
-     */
+ * Reads the context of a membership change; empty if it was not proposed through a replica, as at bootstrap.
+ */
     public static Optional<ProposalId> ofContext(Bytes encoded) {
         try {
             var in = new FieldReader(encoded);

@@ -6,7 +6,9 @@ import turtlelab.node.state.v2.auth.V2AuthCommand;
 import turtlelab.node.state.v2.auth.V2Permissions;
 import turtlelab.node.state.v2.auth.V2Role;
 
-/** Changes of v2 users and roles as they stand in the log. */
+/**
+ * The log encoding of changes to v2 users and roles.
+ */
 final class V2AuthCodec {
     private V2AuthCodec() {}
 
@@ -43,7 +45,7 @@ final class V2AuthCodec {
                     new V2AuthCommand.ChangeUser(
                             in.text(), in.optionalText(), in.texts(), in.texts());
             case 3 -> new V2AuthCommand.DeleteUser(in.text());
-            case 4 -> // as logs of earlier versions have it
+            case 4 -> // written by earlier versions
                     new V2AuthCommand.CreateRole(new V2Role(in.text(), orNone(permissions(in))));
             case 5 -> new V2AuthCommand.ChangeRole(in.text(), permissions(in), permissions(in));
             case 6 -> new V2AuthCommand.DeleteRole(in.text());

@@ -58,7 +58,9 @@ final class AccountMessages {
                 .encoded();
     }
 
-    /** No password fits what is no hash, in etcd too: such a user comes by certificate only. */
+    /**
+ * As in etcd, no password matches a value that is not a hash; such a user needs a certificate.
+ */
     static User user(Bytes name, Bytes value, long since) throws IOException {
         var user = named(name, Message.read(value, "a user"));
         var hash = user.bytes(PASSWORD).utf8();
@@ -84,14 +86,16 @@ final class AccountMessages {
         return role;
     }
 
-    /** Names are texts here: two that are not could become one. */
+    /**
+ * Names are stored as strings, so two that are not valid UTF-8 could collide.
+ */
     private static Message named(Bytes name, Message account) throws IOException {
         if (!account.bytes(NAME).equals(name)) {
-            throw new Damaged("the account " + name.utf8() + " has another name inside");
+            throw new Damaged("the account " + name.utf8() + " is stored under a different name");
         }
         if (!Bytes.utf8(name.utf8()).equals(name)) {
             throw new IOException(
-                    "the name of the account " + name.utf8() + " is no UTF-8: delete it in etcd");
+                    "the name of the account " + name.utf8() + " is not valid UTF-8: delete it in etcd");
         }
         return account;
     }

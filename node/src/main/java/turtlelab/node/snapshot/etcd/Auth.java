@@ -12,9 +12,7 @@ import turtlelab.node.state.auth.Accounts;
 import turtlelab.node.storage.ImageSink;
 
 /**
- * Users, roles, and whether they count. turtled also knows since which revision of the accounts
- * each user's logins are good. That travels in our own bucket, and is believed only while etcd has
- * changed no account; else logins from before the last change end, as they do in etcd.
+ * The buckets for users, roles and the auth flag. turtled also records the auth revision from which each user's tokens are valid. That is stored in turtled's own bucket and used only if etcd has changed no account; otherwise tokens from before the last change expire, as in etcd.
  */
 final class Auth {
     private static final Bytes ENABLED = Bytes.utf8("authEnabled");
@@ -50,7 +48,9 @@ final class Auth {
         }
     }
 
-    /** What etcd has no place for. */
+    /**
+ * The token revisions, which etcd's format cannot hold.
+ */
     static Bytes logins(Accounts accounts) throws IOException {
         var users = new ArrayList<Bytes>();
         for (var name : accounts.userNames()) {
@@ -70,7 +70,7 @@ final class Auth {
         } else if (key.equals(REVISION) && value.length() == Long.BYTES) {
             revision = value.asByteBuffer().getLong();
         } else {
-            throw new Damaged("it does not say whether users must log in");
+            throw new Damaged("its auth bucket has an invalid entry");
         }
     }
 
@@ -83,10 +83,9 @@ final class Auth {
     }
 
     /**
-     * Tells the table.
-     *
-     * @param noted what {@link #logins} gave; empty where nothing was noted
-     */
+ * Sends the table to the sink.
+ * @param noted the result of {@link #logins}; empty if none was stored
+ */
     void finish(Bytes noted, ImageSink sink) throws IOException {
         var read = Message.read(noted, "the list of logins");
         var logins = read.number(AS_OF) == revision ? read : new Message();

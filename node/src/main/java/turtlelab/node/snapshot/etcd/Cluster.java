@@ -16,8 +16,7 @@ import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
 /**
- * What a snapshot tells of the cluster that it came from. It is for people who look into the file:
- * a restored cluster has new members.
+ * The buckets that describe a snapshot's source cluster. They are informational, since a restored cluster has new members.
  */
 final class Cluster {
     private static final int MEMBER = 1;
@@ -41,15 +40,16 @@ final class Cluster {
         write(entries, bucket);
     }
 
-    /** What an alarm says about the data, if anything. */
+    /**
+ * A warning about the data, if the alarm implies one.
+ */
     static Optional<String> warning(Bytes alarm) throws IOException {
         var it = Message.read(alarm, "an alarm");
         if (it.number(KIND) != CORRUPT) {
             return Optional.empty();
         }
         return Optional.of(
-                ("member %s had the alarm CORRUPT: if this file is of that member, its data"
-                                + " may be wrong")
+                ("member %s had the alarm CORRUPT: if this file is from that member, its data may be corrupt")
                         .formatted(new MemberId(it.number(MEMBER))));
     }
 

@@ -20,7 +20,9 @@ import turtlelab.node.state.lease.Leases;
 import turtlelab.node.storage.ImageReader;
 import turtlelab.node.storage.Storage;
 
-/** An image as the buckets of a database that etcd 3.4 starts from. */
+/**
+ * A state snapshot as the buckets of a database that etcd 3.4 can start from.
+ */
 public final class EtcdContent implements BoltWriter.Content {
     /** Every member has these in its heap anyway. */
     private static final List<String> SMALL =
@@ -38,7 +40,9 @@ public final class EtcdContent implements BoltWriter.Content {
 
     private final ImageReader image;
 
-    /** The image stays the caller's. */
+    /**
+ * The caller keeps ownership of the snapshot.
+ */
     public EtcdContent(ImageReader image) {
         this.image = image;
     }
@@ -65,9 +69,8 @@ public final class EtcdContent implements BoltWriter.Content {
     }
 
     /**
-     * A compaction counts as finished even while it is under way. etcd then hides what is left of
-     * it, and removes that with its next one.
-     */
+ * A running compaction is written as finished. etcd then hides the leftover revisions and removes them with its next compaction.
+ */
     private void writeMeta(long compacted, BoltSink bucket) throws IOException {
         bucket.entry(Bucket.APPLIED, Bytes.of(image.mark().index()));
         if (compacted != KvStore.NEVER) {
@@ -77,7 +80,9 @@ public final class EtcdContent implements BoltWriter.Content {
         }
     }
 
-    /** A state of the small tables alone: it knows how to read them. */
+    /**
+ * A state with only the small tables, used to decode them.
+ */
     private State small(Storage empty, Membership membership) {
         for (var name : SMALL) {
             var table = empty.table(name);
@@ -98,7 +103,7 @@ public final class EtcdContent implements BoltWriter.Content {
         try {
             return MembershipCodec.decode(image.mark().membership());
         } catch (MalformedCommand e) {
-            throw new IllegalStateException("this member has written it a moment ago", e);
+            throw new IllegalStateException("cannot decode the membership that this member just wrote", e);
         }
     }
 

@@ -14,7 +14,9 @@ import turtlelab.node.state.kv.index.Packed;
 import turtlelab.node.state.lease.Leases;
 import turtlelab.node.storage.ImageSink;
 
-/** Makes the tables of a state out of the buckets of etcd 3.4 to 3.6, and checks each entry. */
+/**
+ * A converter from the buckets of etcd 3.4 to 3.6 to state tables. It validates each entry.
+ */
 public final class EtcdImport implements BoltSink {
     private static final int MOST_WARNINGS = 10;
 
@@ -65,7 +67,9 @@ public final class EtcdImport implements BoltSink {
         }
     }
 
-    /** Tells the tables that are left; gives what somebody who restores them should know. */
+    /**
+ * Sends the remaining tables to the sink and returns the warnings to show on restore.
+ */
     public List<String> finish() throws IOException {
         if (!seen.containsAll(Set.of(Bucket.KEY, Bucket.META))) {
             throw new IOException("it is a bbolt database, but not one of etcd 3");
@@ -75,7 +79,9 @@ public final class EtcdImport implements BoltSink {
         return warnings;
     }
 
-    /** The revision of the last change that is still there, which etcdctl calls the file's. */
+    /**
+ * The revision of the last retained change, which etcdctl reports as the file's revision.
+ */
     public long newestEntry() {
         return keys.newest();
     }
@@ -85,7 +91,9 @@ public final class EtcdImport implements BoltSink {
         return appliedIndex;
     }
 
-    /** A compaction counts once it is scheduled: some of what it removes may be gone. */
+    /**
+ * A compaction takes effect once scheduled, since some of its revisions may already be gone.
+ */
     private void takeMeta(Bytes key, Bytes value) throws IOException {
         if (key.equals(Bucket.FINISHED) || key.equals(Bucket.SCHEDULED)) {
             compacted = Math.max(compacted, Packed.mainOf(RevisionKey.packed(value)));
@@ -93,8 +101,7 @@ public final class EtcdImport implements BoltSink {
             appliedIndex = value.asByteBuffer().getLong();
         } else if (key.equals(Bucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-6]\\..*")) {
             throw new IOException(
-                    ("it has the form of etcd %s, and turtled reads 3.4 to 3.6: downgrade that"
-                                    + " etcd, or copy its keys with `etcdctl make-mirror`")
+                    ("it has the format of etcd %s, and turtled reads 3.4 to 3.6: downgrade that etcd, or copy its keys with `etcdctl make-mirror`")
                             .formatted(value.utf8()));
         }
     }

@@ -9,8 +9,7 @@ import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Table;
 
 /**
- * The leases, by identity. What etcd may have noted of the time that one has left is passed over:
- * here every new leader gives each lease its whole time.
+ * The bucket of leases, by id. etcd's checkpointed remaining TTL is ignored, because every new leader resets each lease to its full TTL.
  */
 final class Grants {
     private static final int ID = 1;
@@ -32,7 +31,7 @@ final class Grants {
         var lease = Message.read(value, "a lease");
         var id = lease.number(ID);
         if (id == 0 || !key.equals(Bytes.of(id)) || lease.number(TTL) > Leases.MAX_TTL_SECONDS) {
-            throw new Damaged("the lease " + key + " cannot have been granted");
+            throw new Damaged("the lease " + key + " has an invalid id or TTL");
         }
         table.entry(key, Bytes.of(lease.number(TTL)));
     }

@@ -13,9 +13,7 @@ import turtlelab.node.storage.ImageSink;
 import turtlelab.node.storage.Table;
 
 /**
- * The versions of all keys, by revision. etcd notes its revision nowhere, but takes that of the
- * last entry. Where that is too low, an entry without a key follows, which no client ever sees;
- * {@code etcdutl snapshot restore --bump-revision} makes such an entry, too.
+ * The bucket of all key versions, by revision. etcd does not store its revision but uses that of the last entry. If that is too low, a keyless entry is appended, which clients never see; {@code etcdutl snapshot restore --bump-revision} does the same.
  */
 final class Keys {
     private static final int KEY = 1;
@@ -28,7 +26,9 @@ final class Keys {
     private final ImageSink sink;
     private long last;
 
-    /** Takes a bucket's entries into a table that somebody else begins. */
+    /**
+ * Reads the bucket's entries into a table that the caller starts.
+ */
     Keys(ImageSink sink) {
         this.sink = sink;
     }
@@ -66,14 +66,14 @@ final class Keys {
         var packed = RevisionKey.packed(key);
         if (packed >>> 1 <= last >>> 1) {
             throw new Damaged(
-                    "revision " + Packed.mainOf(packed) + " has two changes in one place");
+                    "revision " + Packed.mainOf(packed) + " has a duplicate sub-revision");
         }
         last = packed;
         if (value.isEmpty()) {
             return;
         }
         var version = new Version(packed, keyValue(packed, value));
-        if (!sink.equals(ImageSink.NOBODY)) { // spares a check one copy of all data
+        if (!sink.equals(ImageSink.NOBODY)) { // saves a copy of all data during validation
             sink.entry(version.entryKey(), version.entryValue());
         }
     }
@@ -84,9 +84,8 @@ final class Keys {
     }
 
     /**
-     * Ends the store. A compaction may have removed the newest changes, if they were deletions;
-     * then its revision is the store's.
-     */
+ * Writes the store's metadata. A compaction may have removed the newest changes if they were deletions; the store's revision is then the compacted one.
+ */
     void finish(long compacted) {
         var revision = Math.max(KvStore.FIRST_REVISION, Math.max(newest(), compacted));
         sink.table(KvTables.META);

@@ -12,7 +12,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.Damaged;
 import turtlelab.node.bolt.Value;
 
-/** A message of protobuf, as etcd's entries are: numbered fields, each a number or bytes. */
+/**
+ * A minimal protobuf message for etcd's bucket entries: numbered fields, each a number or bytes.
+ */
 final class Message implements Value {
     /** Far more than a role has permissions; each field takes memory, however short it is. */
     private static final int MOST_FIELDS = 1 << 20;
@@ -28,10 +30,9 @@ final class Message implements Value {
     }
 
     /**
-     * Reads one.
-     *
-     * @param what it is, for people
-     */
+ * Parses a message.
+ * @param what its description in errors
+ */
     static Message read(Bytes encoded, String what) throws IOException {
         var message = new Message();
         var in = CodedInputStream.newInstance(encoded.raw());
@@ -55,11 +56,13 @@ final class Message implements Value {
         } else if (type == WireFormat.WIRETYPE_LENGTH_DELIMITED) {
             withEach(id, List.of(Bytes.wrap(in.readByteArray())));
         } else {
-            throw new InvalidProtocolBufferException("a kind of field that etcd does not write");
+            throw new InvalidProtocolBufferException("a wire type that etcd does not write");
         }
     }
 
-    /** 0 is left out. */
+    /**
+ * Zero is omitted.
+ */
     Message with(int id, long number) {
         if (number != 0) {
             fields.add(new Field(id, number, Bytes.EMPTY, true));
@@ -67,7 +70,9 @@ final class Message implements Value {
         return this;
     }
 
-    /** No bytes are left out. */
+    /**
+ * An empty value is omitted.
+ */
     Message with(int id, Bytes bytes) {
         return bytes.isEmpty() ? this : withEach(id, List.of(bytes));
     }

@@ -11,20 +11,23 @@ import turtlelab.node.storage.ImageReader;
 import turtlelab.node.storage.ImageSink;
 
 /**
- * What etcd has no place for: an image of the other tables in numbered pieces, and what {@link
- * Auth} notes. The image has a checksum of its own, and takes keys of any length.
+ * The bucket for data that etcd's format cannot hold: a snapshot of the other tables in numbered chunks, and the token revisions of {@link Auth}. The snapshot has its own checksum and allows keys of any length.
  */
 final class OwnBucket {
     private static final Bytes LOGINS = Bytes.utf8("logins");
 
-    /** With its key and the page's head a piece fills eight pages. */
+    /**
+ * With its key and the page header, a chunk fills eight pages.
+ */
     private static final int PIECE_BYTES = (32 << 10) - 40;
 
     private final ImageFormat.Decoder decoder;
     private Bytes logins = Bytes.EMPTY;
     private long pieces;
 
-    /** Takes the bucket's entries, and tells the tables in them. */
+    /**
+ * Creates a reader that sends the bucket's tables to the sink.
+ */
     OwnBucket(ImageSink sink) {
         this.decoder = new ImageFormat.Decoder(sink);
     }
@@ -48,10 +51,12 @@ final class OwnBucket {
         }
     }
 
-    /** Gives what {@link Auth} had noted; empty for a database without this bucket. */
+    /**
+ * Returns the token revisions for {@link Auth}; empty for a database without this bucket.
+ */
     Bytes finish() throws Damaged {
         if ((pieces > 0 || !logins.isEmpty()) && !decoder.ended()) {
-            throw new Damaged("turtled's own bucket is not whole");
+            throw new Damaged("turtled's own bucket is incomplete");
         }
         return logins;
     }

@@ -7,8 +7,7 @@ import turtlelab.node.bolt.Damaged;
 import turtlelab.node.state.kv.index.Packed;
 
 /**
- * A packed revision as etcd writes it: the main revision, an underscore, the number within it, and
- * {@code t} for a deletion (a tombstone).
+ * A revision in etcd's key encoding: the main revision, an underscore, the sub-revision, and {@code t} for a tombstone.
  */
 final class RevisionKey {
     private static final int BYTES = 2 * Long.BYTES + 1;
@@ -26,13 +25,13 @@ final class RevisionKey {
     static long packed(Bytes key) throws IOException {
         var isDeletion = key.length() == BYTES + 1 && key.at(BYTES) == TOMBSTONE;
         if ((key.length() != BYTES && !isDeletion) || key.at(Long.BYTES) != BETWEEN) {
-            throw new Damaged(key + " is no revision");
+            throw new Damaged(key + " is not a revision");
         }
         var main = key.asByteBuffer().getLong();
         var sub = key.asByteBuffer().getLong(Long.BYTES + 1);
         if (main < 0 || main > Packed.MAX_MAIN || sub < 0 || sub > Packed.MAX_SUB) {
             throw new IOException(
-                    "it has change %d of revision %d; turtled counts to change %d of revision %d"
+                    "it has sub-revision %d of revision %d; turtled supports up to sub-revision %d of revision %d"
                             .formatted(sub, main, Packed.MAX_SUB, Packed.MAX_MAIN));
         }
         return Packed.revision(main, (int) sub, isDeletion);

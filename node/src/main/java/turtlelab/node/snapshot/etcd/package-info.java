@@ -1,5 +1,5 @@
 /**
- * The state in the buckets of etcd's database, both ways; {@code docs/snapshot-file.md} has them.
+ * Conversion between the state and the buckets of etcd's database; see {@code docs/snapshot-file.md}.
  */
 @NullMarked
 package turtlelab.node.snapshot.etcd;

@@ -11,8 +11,7 @@ import turtlelab.node.state.Rejection;
 import turtlelab.node.storage.Table;
 
 /**
- * The alarms that are on, and which commands they forbid. Apply thread; {@link #list} is immutable
- * and for everybody.
+ * A store of the active alarms, which also decides the commands they block. Apply thread only; {@link #list} is immutable and may be shared.
  */
 public final class Alarms {
     public static final String TABLE = "alarms";
@@ -20,7 +19,9 @@ public final class Alarms {
     private final Table table;
     private final TreeSet<RaisedAlarm> raised = new TreeSet<>();
 
-    /** What the table holds. */
+    /**
+ * Loads the alarms from the table.
+ */
     public Alarms(Table table) {
         this.table = table;
         for (var entries = table.from(Bytes.EMPTY); entries.next(); ) {
@@ -28,13 +29,17 @@ public final class Alarms {
         }
     }
 
-    /** Turns an alarm on; nothing happens when it is. */
+    /**
+ * Activates an alarm; idempotent.
+ */
     public void raise(RaisedAlarm alarm) {
         raised.add(alarm);
         table.put(encode(alarm), Bytes.EMPTY);
     }
 
-    /** Turns an alarm off; false when it was not on. */
+    /**
+ * Clears an alarm; false if it was not active.
+ */
     public boolean disarm(RaisedAlarm alarm) {
         table.remove(encode(alarm));
         return raised.remove(alarm);
@@ -45,7 +50,9 @@ public final class Alarms {
         return List.copyOf(raised);
     }
 
-    /** Why a command must not be applied while these alarms are on. */
+    /**
+ * The rejection of a command that an active alarm blocks.
+ */
     public Optional<Rejection> refusal(Command command) {
         if (raised.isEmpty()) {
             return Optional.empty();
@@ -84,7 +91,7 @@ public final class Alarms {
         return raised.stream().anyMatch(one -> one.alarm() == kind);
     }
 
-    @SuppressWarnings("EnumOrdinal") // the order is the wire form, as the enum says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the stored format, as the enum documents
     private static Bytes encode(RaisedAlarm alarm) {
         return Bytes.wrap(
                 ByteBuffer.allocate(1 + Long.BYTES)
@@ -93,7 +100,7 @@ public final class Alarms {
                         .array());
     }
 
-    @SuppressWarnings("EnumOrdinal") // the order is the wire form, as the enum says
+    @SuppressWarnings("EnumOrdinal") // the ordinal is the stored format, as the enum documents
     private static RaisedAlarm decode(Bytes encoded) {
         var buffer = encoded.asByteBuffer();
         var alarm = Alarm.values()[buffer.get()];

@@ -5,8 +5,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.Operation;
 
 /**
- * How many bytes a command may add to the state at most: etcd's charges against its quota. A
- * command that adds none, such as a deletion, is accepted even when there is no space.
+ * An upper bound on the bytes that a command adds, as etcd charges them against its quota. A command that adds none, such as a delete, is accepted even when there is no space.
  */
 public final class Growth {
     private static final int LEASE_BYTES = 64;
@@ -14,7 +13,9 @@ public final class Growth {
 
     private Growth() {}
 
-    /** In bytes; 0 for whatever etcd lets pass without space. */
+    /**
+ * In bytes; 0 for commands that etcd accepts under NOSPACE.
+ */
     public static long of(Command command) {
         return switch (command) {
             case Command.Write(var operation) -> of(operation);

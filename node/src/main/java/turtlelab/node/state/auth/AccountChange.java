@@ -2,7 +2,9 @@ package turtlelab.node.state.auth;
 
 import turtlelab.node.state.kv.KeyRange;
 
-/** A change of users or roles. Passwords are hashed before; an empty hash stands for none. */
+/**
+ * A change of users or roles. Passwords are already hashed; an empty hash means no password.
+ */
 public sealed interface AccountChange {
     record Enable() implements AccountChange {}
 

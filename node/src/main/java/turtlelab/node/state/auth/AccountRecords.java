@@ -10,8 +10,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
 /**
- * Accounts as the values of a table: numbers of eight bytes, switches of one, bytes behind their
- * length.
+ * The table encoding of accounts: eight-byte numbers, one-byte flags and length-prefixed bytes.
  */
 final class AccountRecords {
     private AccountRecords() {}

@@ -4,7 +4,9 @@ import java.util.List;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.storage.ImageSink;
 
-/** Fills the table of an {@link AccountStore} with accounts that come from elsewhere. */
+/**
+ * A writer of imported accounts into the table of an {@link AccountStore}.
+ */
 public final class AccountRows {
     public static final String TABLE = "accounts";
 
@@ -16,7 +18,9 @@ public final class AccountRows {
         sink.table(TABLE);
     }
 
-    /** What holds for all; see {@link Accounts}. */
+    /**
+ * Writes the global auth settings; see {@link Accounts}.
+ */
     public void head(boolean enabled, long revision, long disabledAt) {
         var head = new Accounts.Head(enabled, revision, disabledAt);
         if (!head.equals(Accounts.Head.FIRST)) {

@@ -6,7 +6,9 @@ import java.util.Optional;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.KeyRange;
 
-/** Which changes of accounts etcd refuses, in its order. */
+/**
+ * A validator of account changes, with etcd's checks in etcd's order.
+ */
 record AccountRules(Accounts accounts) {
     Optional<Rejection> refusal(AccountChange change) {
         return switch (change) {

@@ -12,7 +12,9 @@ import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.storage.Table;
 
-/** Keeps the accounts, in a table whose keys are a letter for the kind and a name. Apply thread. */
+/**
+ * A store of users and roles, in a table keyed by a type letter and a name. Apply thread.
+ */
 public final class AccountStore {
     static final char HEAD = 'h';
     static final char USER = 'u';
@@ -24,7 +26,9 @@ public final class AccountStore {
     private long checksum;
     private volatile Accounts now;
 
-    /** What the table holds. */
+    /**
+ * Loads the accounts from the table.
+ */
     public AccountStore(Table table) {
         this.table = table;
         for (var entries = table.from(Bytes.EMPTY); entries.next(); ) {
@@ -43,7 +47,9 @@ public final class AccountStore {
         return checksum;
     }
 
-    /** Empty when done, or why not. */
+    /**
+ * Returns the rejection, or empty on success.
+ */
     public Optional<Rejection> apply(AccountChange change) {
         var refusal = new AccountRules(now).refusal(change);
         if (refusal.isEmpty()) {
@@ -102,7 +108,9 @@ public final class AccountStore {
         }
     }
 
-    /** As he was before this change. */
+    /**
+ * The user before the current change.
+ */
     private User user(String name) {
         return now.user(name).orElseThrow();
     }
@@ -123,7 +131,9 @@ public final class AccountStore {
                         permissions.sorted(Comparator.comparing(it -> it.range().key())).toList()));
     }
 
-    /** Memory learns of it as it would at a start, so the two cannot differ. */
+    /**
+ * Updates memory through the startup code path, so that it cannot diverge from the table.
+ */
     private void put(char kind, String name, Bytes value) {
         var key = Bytes.utf8(kind + name);
         remove(key);

@@ -8,9 +8,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import turtlelab.node.base.Bytes;
 
-/** All users and roles at one moment. Never changes; any thread. */
+/**
+ * An immutable snapshot of all users and roles.
+ */
 public final class Accounts {
-    /** The user who must be there, and the role that allows everything without being there. */
+    /**
+ * The name of the required user, and of the implicit role that allows everything.
+ */
     public static final String ROOT = "root";
 
     static final Comparator<String> BY_BYTES = Comparator.comparing(Bytes::utf8);
@@ -20,16 +24,16 @@ public final class Accounts {
     private final Map<String, Scope> scopes = new ConcurrentHashMap<>();
 
     /**
-     * What holds for all.
-     *
-     * @param disabledAt the revision at which authentication was turned off last, which ended all
-     *     logins
-     */
+ * The global auth settings.
+ * @param disabledAt the revision at which auth was last disabled, which invalidated all tokens
+ */
     record Head(boolean enabled, long revision, long disabledAt) {
         static final Head FIRST = new Head(false, 1, 0);
     }
 
-    /** What all roles of a user allow together. */
+    /**
+ * The combined permissions of a user's roles.
+ */
     record Scope(Reach reads, Reach writes) {}
 
     Accounts(Head head, Map<String, User> users, Map<String, List<Permission>> roles) {
@@ -43,8 +47,8 @@ public final class Accounts {
     }
 
     /**
-     * Whether it may matter who asks: with a user there, the log may have authentication on by now.
-     */
+ * Whether a request's user may matter: once a user exists, an unapplied entry may have enabled auth.
+ */
     public boolean areInUse() {
         return !users.isEmpty();
     }
@@ -54,7 +58,9 @@ public final class Accounts {
         return head.revision();
     }
 
-    /** The revision at which authentication was turned off last, which ended all logins. */
+    /**
+ * The revision at which auth was last disabled, which invalidated all tokens.
+ */
     public long disabledAt() {
         return head.disabledAt();
     }
@@ -63,7 +69,9 @@ public final class Accounts {
         return Optional.ofNullable(users.get(name));
     }
 
-    /** Its permissions, by their first keys. */
+    /**
+ * The role's permissions, sorted by start key.
+ */
     public Optional<List<Permission>> role(String name) {
         return Optional.ofNullable(roles.get(name));
     }
@@ -76,7 +84,9 @@ public final class Accounts {
         return roles.keySet().stream().sorted(BY_BYTES).toList();
     }
 
-    /** Whether a login at that revision still counts. */
+    /**
+ * Whether a token issued at that auth revision is still valid.
+ */
     boolean honours(String name, long revision) {
         var user = users.get(name);
         return user != null && revision >= Math.max(user.since(), head.disabledAt());

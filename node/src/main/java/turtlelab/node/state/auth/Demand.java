@@ -6,22 +6,32 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
 
-/** What a request takes, whichever door it came through. */
+/**
+ * The permission that a request requires, in any API.
+ */
 public sealed interface Demand {
-    /** Only who asks matters. */
+    /**
+ * A requirement on the user only.
+ */
     enum Rank implements Demand {
         ANYBODY,
         ANY_USER,
         ROOT
     }
 
-    /** The rights for each part of a tree of operations, whether it will be done or not. */
+    /**
+ * Permission for every part of an operation tree, whether or not that branch runs.
+ */
     record Keys(Operation operation) implements Demand {}
 
-    /** To write every key that hangs on a lease. */
+    /**
+ * Write permission for every key attached to a lease.
+ */
     record OfLease(long id) implements Demand {}
 
-    /** To read every key that hangs on any lease. */
+    /**
+ * Read permission for every key attached to any lease.
+ */
     record AllLeases() implements Demand {}
 
     /** To be this user. */
@@ -45,9 +55,8 @@ public sealed interface Demand {
     }
 
     /**
-     * Of an entry of the log. Those for anybody are the node's own, or judged before they are
-     * proposed.
-     */
+ * The permission for a log entry. Unrestricted entries are internal, or authorized before they are proposed.
+ */
     static Demand of(Command command) {
         return switch (command) {
             case Command.Asked(_, var asked) -> of(asked);

@@ -9,11 +9,12 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
 /**
- * The union of ranges of keys. Those that touch are one: {@code [m,n)} and {@code [n,o)} cover
- * {@code [m,o)}.
+ * A union of key ranges. Adjacent ranges merge: {@code [m,n)} and {@code [n,o)} cover {@code [m,o)}.
  */
 final class Reach {
-    /** As an end; no range that holds a key ends before all. */
+    /**
+ * Marks an open end; no non-empty range ends at the empty key.
+ */
     private static final Bytes ENDLESS = Bytes.EMPTY;
 
     private final NavigableMap<Bytes, Bytes> ends = new TreeMap<>();

@@ -10,11 +10,12 @@ import turtlelab.node.state.lease.Lease;
 import turtlelab.node.state.lease.LeaseView;
 
 /**
- * The one place that says who may do what: for entries of the log, reads, watches and all other
- * calls.
+ * The single RBAC check for log entries, reads, watches and all other calls.
  */
 public record Rights(Accounts accounts, LeaseView leases) {
-    /** Empty when he may. */
+    /**
+ * Empty if the request is allowed.
+ */
     public Optional<Rejection> refusal(Asker asker, Demand demand) {
         if (!accounts.enabled() || demand == Demand.Rank.ANYBODY) {
             return Optional.empty();

@@ -4,11 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A user.
- *
- * @param hash of his password; empty when he has none, and comes by certificate only
- * @param since the revision of the accounts that gave him this password
- * @param roles in order
+ * A v3 user.
+ * @param hash the password hash; empty for a certificate-only user
+ * @param since the auth revision at which the password was set
+ * @param roles sorted
  */
 public record User(String hash, long since, List<String> roles) {
     public User {

@@ -7,9 +7,7 @@ import turtlelab.node.state.kv.index.KeyIndex;
 import turtlelab.node.state.sum.Stretch;
 
 /**
- * The checksum of a store up to a revision: of every version that a compaction keeps, with its
- * place, in the order in which they were written. That is the order on disk: each page is read once
- * and nothing is decoded but, behind a compaction, the names of versions that were there before it.
+ * A hasher of the store up to a revision. It covers every version that compaction keeps, with its revision, in write order. That is also disk order, so each page is read once, and only the keys of versions up to the compacted revision are decoded.
  */
 final class Checksum {
     private static final byte[] NOT_NOTHING = {'k', 'e', 'y'};
@@ -22,7 +20,9 @@ final class Checksum {
         this.revisions = revisions;
     }
 
-    /** The sum up to a revision, 0 for the newest, as of a moment. */
+    /**
+ * The hash up to a revision, 0 for the newest, within the given bounds.
+ */
     KvHash hash(long asked, KvReader.Moment moment) {
         var refusal = moment.refusal(asked);
         if (refusal.isPresent()) {
@@ -33,9 +33,8 @@ final class Checksum {
     }
 
     /**
-     * Reads every version that is there. Whether a compaction came in between is for the caller to
-     * find out.
-     */
+ * Reads every stored version. The caller must check for a concurrent compaction.
+ */
     private int upTo(long revision, long compacted) {
         var sum = new CRC32C();
         sum.update(NOT_NOTHING); // As in etcd the sum of an empty store is not 0.
@@ -47,7 +46,9 @@ final class Checksum {
         return (int) sum.getValue();
     }
 
-    /** As {@link #upTo}, of a part of it. */
+    /**
+ * As {@link #upTo}, for one span.
+ */
     Stretch.Sum of(Stretch stretch, long revision, long compacted) {
         var sum = new CRC32C();
         long read = 0;

@@ -8,14 +8,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.kv.index.KeyIndex;
 
 /**
- * Throws away what a compaction made unreachable, in small steps between batches. First a walk over
- * the key index takes the doomed versions out of it; then they are removed from the table in the
- * order of their revisions, so that every page of it is written anew once and not once per key. The
- * doomed take no more memory than they took in the index. In between, if few long names keep much
- * memory, they are moved together.
- *
- * <p>What is kept depends on the compacted revision alone, never on the pace. After a restart the
- * index holds whatever had not been removed, and the walk begins anew. Apply thread.
+ * An incremental removal of compacted versions, in small steps between batches. A scan of the key index first takes out the obsolete versions. They are then removed from the table in revision order, so that each page is rewritten once rather than once per key. They use no more memory than they did in the index. Between the two phases, sparse off-heap keys are repacked. <p>The result depends only on the compacted revision, never on timing. After a restart the index holds whatever was not yet removed, and the scan starts again. Apply thread.
  */
 final class Compaction {
     private static final int KEYS_PER_STEP = 8192;
@@ -47,7 +40,9 @@ final class Compaction {
         this.unsaved = unsaved;
     }
 
-    /** Begins (anew) to look for what a compaction to a revision makes unreachable. */
+    /**
+ * Starts or restarts the scan for a compaction to a revision.
+ */
     void begin(long revision) {
         target = revision;
         behind = null;
@@ -114,7 +109,9 @@ final class Compaction {
         }
     }
 
-    /** Large versions are few to a step: what stays of their pages is to be written anew. */
+    /**
+ * A step removes fewer versions if they are large, since their pages must be rewritten.
+ */
     private void remove() {
         var enough = unsaved.getAsLong() + BYTES_PER_STEP;
         for (int i = 0;
@@ -128,7 +125,9 @@ final class Compaction {
         }
     }
 
-    /** Doomed versions that were found in one step, ascending. */
+    /**
+ * The obsolete versions found in one step, ascending.
+ */
     private static final class Run {
         private long[] places = new long[1024];
         private int count;
@@ -150,7 +149,9 @@ final class Compaction {
             return places[next];
         }
 
-        /** Goes on to the next one; false at the end. */
+        /**
+ * Advances to the next one; false at the end.
+ */
         boolean skip() {
             return ++next < count;
         }

@@ -2,7 +2,9 @@ package turtlelab.node.state.kv;
 
 import turtlelab.node.base.Bytes;
 
-/** One guard of a transaction: every key of the range must satisfy it. */
+/**
+ * One comparison of a transaction; every key of the range must satisfy it.
+ */
 public record Compare(KeyRange range, Relation relation, Operand operand) {
     /** How the stored side relates to the operand. */
     public enum Relation {

@@ -2,7 +2,9 @@ package turtlelab.node.state.kv;
 
 import turtlelab.node.state.Rejection;
 
-/** A read's outcome. */
+/**
+ * The result or rejection of a v3 operation.
+ */
 public sealed interface KvAnswer {
     record Answered(KvResult result) implements KvAnswer {}
 

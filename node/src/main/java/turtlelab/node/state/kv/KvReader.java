@@ -13,11 +13,12 @@ import turtlelab.node.state.kv.index.KeyIndex;
 import turtlelab.node.state.kv.index.Packed;
 
 /**
- * Reads for one request: ranges and the guards of transactions. What goes into its answer has a
- * bound, for all of it together. Used by one thread.
+ * A reader for one request's ranges and transaction compares. It limits the total size of the response. Not thread-safe.
  */
 final class KvReader {
-    /** What each version takes in an answer besides its key and value. */
+    /**
+ * The response bytes per version besides its key and value.
+ */
     static final int OVERHEAD = 64;
 
     private final KeyIndex index;
@@ -28,11 +29,11 @@ final class KvReader {
     private boolean crowded;
 
     /**
-     * @param answerBytes how much of keys and values the answer may hold; 0 when nobody waits for
-     *     it
-     * @param room that it must find beside other answers
-     */
-    @SuppressWarnings("ReferenceEquality") // That nobody waits is said by one object alone.
+ * 
+ * @param answerBytes the limit on keys and values in the response; 0 if no client waits
+ * @param room the budget shared with other responses
+ */
+    @SuppressWarnings("ReferenceEquality") // A sentinel means that no client waits.
     KvReader(Sources sources, long answerBytes, AnswerRoom room) {
         this.index = sources.index;
         this.revisions = sources.revisions;
@@ -44,7 +45,9 @@ final class KvReader {
     /** What all readers of a store share. */
     record Sources(KeyIndex index, Revisions revisions, KvCounts counts) {}
 
-    /** More was asked for than an answer may hold. */
+    /**
+ * Thrown when the response exceeds its limit.
+ */
     static final class TooLarge extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -53,12 +56,16 @@ final class KvReader {
         }
     }
 
-    /** Whether reading for the answer's sake still makes sense. */
+    /**
+ * Whether data for the response should still be read.
+ */
     boolean isAnswering() {
         return roomInAnswer > 0;
     }
 
-    /** Why the answer cannot be given, when something did not fit into it. */
+    /**
+ * The rejection, if the response did not fit.
+ */
     Optional<Rejection> overflow() {
         if (roomInAnswer >= 0) {
             return Optional.empty();
@@ -66,7 +73,9 @@ final class KvReader {
         return Optional.of(crowded ? Rejection.ANSWERS_CROWDED : Rejection.ANSWER_TOO_LARGE);
     }
 
-    /** Takes room in the answer; false when there is none left. */
+    /**
+ * Reserves space in the response; false if none is left.
+ */
     boolean admits(KeyValue version) {
         if (roomInAnswer > 0) {
             var size = OVERHEAD + version.key().length() + version.value().length();
@@ -76,9 +85,13 @@ final class KvReader {
         return roomInAnswer > 0;
     }
 
-    /** The bounds of what may be read: the newest revision, and the oldest that still is whole. */
+    /**
+ * The readable revisions: the newest, and the oldest that is still complete.
+ */
     record Moment(long revision, long compacted) {
-        /** Why a read at a revision (0 or less for now) is refused. */
+        /**
+ * The rejection of a read at a revision (0 or less for the newest).
+ */
         Optional<Rejection> refusal(long asked) {
             if (asked > revision) {
                 return Optional.of(Rejection.FUTURE_REVISION);
@@ -89,7 +102,9 @@ final class KvReader {
         }
     }
 
-    /** A compaction removed a version while a reader was on its way to it. */
+    /**
+ * Thrown when a compaction removed a version before the reader loaded it.
+ */
     static final class Overtaken extends RuntimeException {
         private static final long serialVersionUID = 1;
 
@@ -99,10 +114,9 @@ final class KvReader {
     }
 
     /**
-     * Reads a range whose revision is {@link Moment#refusal not refused}.
-     *
-     * @throws TooLarge when it does not fit into the answer
-     */
+ * Reads a range whose revision is {@link Moment#refusal not rejected}.
+ * @throws TooLarge if it does not fit into the response
+ */
     KvResult.Ranged range(Operation.Range asked, Moment moment) {
         var options = asked.options();
         var revision = options.revision() > 0 ? options.revision() : moment.revision;
@@ -149,7 +163,9 @@ final class KvReader {
         return tally;
     }
 
-    /** Whether all guards hold. */
+    /**
+ * Whether all compares hold.
+ */
     boolean holds(List<Compare> compares, Moment moment) {
         return compares.stream().allMatch(compare -> holds(compare, moment));
     }
@@ -192,7 +208,9 @@ final class KvReader {
         };
     }
 
-    /** Is told the keys of a range that are there, in their order. */
+    /**
+ * A visitor of the live keys of a range, in key order.
+ */
     interface Finds {
         void found(KeyHistory history, long place);
     }
@@ -237,7 +255,9 @@ final class KvReader {
         return found;
     }
 
-    /** What a walk finds: how many live keys, and the places of the first of them. */
+    /**
+ * The result of a scan: the number of live keys, and the positions of the first ones.
+ */
     private static final class Matches implements Finds {
         private final long limit;
         private final List<Long> places = new ArrayList<>();
@@ -255,7 +275,9 @@ final class KvReader {
         }
     }
 
-    /** What guards see where there is no key. */
+    /**
+ * What a compare sees for a missing key.
+ */
     private static final class Missing {
         static final KeyValue KEY = new KeyValue(Bytes.EMPTY, Bytes.EMPTY, 0, 0, 0, 0);
     }

@@ -26,16 +26,7 @@ import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.Table;
 
 /**
- * The v3 key space: every version of every key since the last compaction.
- *
- * <p>Versions are on disk in the order they were written ({@link Revisions}); where the versions of
- * a key are stands in the heap ({@link KeyIndex}), rebuilt by one scan when the store is opened. So
- * a write appends and never searches the disk.
- *
- * <p>One thread, the apply thread, writes. Readers take no locks: they fix the published {@link
- * KvReader.Moment} and pass over whatever is newer. Nothing they may need is removed before the
- * compaction behind it is published; a reader that was overtaken by one notices it afterwards and
- * answers COMPACTED, or reads again when it asked for the newest revision.
+ * The v3 MVCC store: every version of every key since the last compaction. <p>Versions are on disk in write order ({@link Revisions}). An in-memory {@link KeyIndex}, rebuilt by one scan on open, locates each key's versions. So a write appends and never searches the disk. <p>Only the apply thread writes. Readers take no locks: they capture the published {@link KvReader.Moment} and ignore newer versions. Versions are removed only after their compaction is published. A reader that races with one notices afterwards and returns COMPACTED, or retries if it asked for the newest revision.
  */
 public final class KvStore {
     /** Of a store that was never written to. */
@@ -44,8 +35,8 @@ public final class KvStore {
     private static final Bytes REMOVED = Bytes.utf8("removed");
 
     /**
-     * The compacted revision of a store that was never compacted: etcd takes 0 for a compaction.
-     */
+ * The compacted revision of a store that was never compacted; etcd accepts a compaction to 0.
+ */
     public static final long NEVER = -1;
 
     private final Storage storage;
@@ -62,20 +53,25 @@ public final class KvStore {
     private volatile KvReader.Moment published;
 
     /**
-     * What one request may take of the heap, and what is not to be in it at all.
-     *
-     * @param parts writes what it has changed when that becomes too much
-     * @param answerBytes how much of keys and values it may be told
-     * @param names where long names of keys are kept
-     */
+ * The store's memory limits.
+ * @param parts flushes a request's changes when they grow too large
+ * @param answerBytes the limit on keys and values in one response
+ * @param names allocates memory for long keys
+ */
     public record Bounds(Parts parts, long answerBytes, NameRoom names) {
-        /** None at all. */
+        /**
+ * No leases.
+ */
         public static final Bounds NONE = new Bounds(Parts.NONE, Long.MAX_VALUE, NameRoom.HEAP);
     }
 
-    /** Which leases there are, and who hears which keys are written with one. Apply thread. */
+    /**
+ * A lease lookup, and a listener for the keys attached to leases. Apply thread.
+ */
     public interface Leases {
-        /** None at all. */
+        /**
+ * No leases.
+ */
         Leases NONE = _ -> false;
 
         /** Whether there is such a lease; a write with any other is refused. */
@@ -112,9 +108,8 @@ public final class KvStore {
     }
 
     /**
-     * Opens the store that is to take the place of this one, which changes no more. The two share
-     * what long names they both know: twice all of them might be too much.
-     */
+ * Opens the store that replaces this one, which must no longer change. The two share their common long keys, since two copies might not fit in memory.
+ */
     public KvStore successor(Storage next, Leases leases) {
         return new KvStore(next, leases, bounds, index.successor());
     }
@@ -124,16 +119,17 @@ public final class KvStore {
         return open(storage, Leases.NONE, Bounds.NONE);
     }
 
-    /** Applies a write (or a read that came through the log), and tells all of its answer. */
+    /**
+ * Applies a write (or a read that came through the log), and returns its full response.
+ */
     public KvAnswer apply(Operation operation) {
         return apply(operation, AnswerRoom.ALONE);
     }
 
     /**
-     * Applies a write (or a read that came through the log).
-     *
-     * @param room for what is read in it, if anybody waits for that: else it is left out
-     */
+ * Applies a write (or a read that came through the log).
+ * @param room the budget for returned data, which is omitted if no client waits
+ */
     public KvAnswer apply(Operation operation, AnswerRoom room) {
         var refusal = OperationCheck.refusal(operation, Integer.MAX_VALUE);
         if (refusal.isPresent()) {
@@ -147,7 +143,9 @@ public final class KvStore {
         return answer;
     }
 
-    /** Deletes keys that are there, in the order given and all in one revision. */
+    /**
+ * Deletes existing keys, in the order given and in one revision.
+ */
     public void deleteAll(List<Bytes> keys) {
         var reader = new KvReader(sources, 0, AnswerRoom.NOBODY_WAITS);
         var writer = new KvWriter(reader, leases, applied);
@@ -156,7 +154,9 @@ public final class KvStore {
         applied = new KvReader.Moment(writer.revision(), applied.compacted());
     }
 
-    /** Forgets what was replaced or deleted before a revision; empty when done, or why not. */
+    /**
+ * Compacts to a revision. Returns the rejection, or empty on success.
+ */
     public Optional<Rejection> compact(long revision) {
         if (revision <= applied.compacted()) {
             return Optional.of(Rejection.COMPACTED);
@@ -165,8 +165,7 @@ public final class KvStore {
             return Optional.of(Rejection.FUTURE_REVISION);
         }
         applied = new KvReader.Moment(applied.revision(), revision);
-        // The newest version of all may be a deletion that goes: the scan could not find the
-        // revision.
+        // The newest version may be a tombstone that is removed; the scan would then miss the revision.
         put(REVISION, applied.revision());
         put(COMPACTED, revision);
         compaction.begin(revision);
@@ -174,10 +173,8 @@ public final class KvStore {
     }
 
     /**
-     * Leaves a gap of revisions behind the newest one, and may declare everything up to the end of
-     * it compacted: who has seen revisions that are lost here must notice. For a store that nobody
-     * reads yet.
-     */
+ * Bumps the revision and optionally marks it as compacted, so that clients that saw lost revisions notice. Only for a store that has no readers yet.
+ */
     public void skip(long count, boolean compacted) {
         applied = new KvReader.Moment(applied.revision() + count, applied.compacted());
         put(REVISION, applied.revision());
@@ -252,7 +249,9 @@ public final class KvStore {
         meta.put(name, Bytes.of(number));
     }
 
-    /** Reads at the published moment, and again when a compaction came in between. */
+    /**
+ * Reads at the published revision, and retries after a concurrent compaction.
+ */
     private <T> T read(Function<KvReader.Moment, T> reading) {
         try (var _ = storage.pin()) {
             while (true) {
@@ -319,7 +318,9 @@ public final class KvStore {
             return answer(range, room);
         }
 
-        /** Versions are removed behind the publication of their compaction, so look behind. */
+        /**
+ * Versions are removed after their compaction is published, so check after reading.
+ */
         @Override
         public History history(long from, long upTo, Predicate<Bytes> wanted) {
             try (var _ = storage.pin()) {

@@ -3,7 +3,9 @@ package turtlelab.node.state.kv;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.index.Packed;
 
-/** The tables of a {@link KvStore}, for those who read or fill them without opening the store. */
+/**
+ * The table layout of a {@link KvStore}, for code that reads or fills the tables without opening the store.
+ */
 public final class KvTables {
     /** One entry for each {@link Version}. */
     public static final String REVISIONS = "kv.revisions";
@@ -14,18 +16,21 @@ public final class KvTables {
     /** The store's revision is this, or that of the newest version if that is greater. */
     public static final Bytes REVISION = Bytes.utf8("revision");
 
-    /** The compacted revision. Opening the store removes what it has left behind. */
+    /**
+ * The compacted revision. Opening the store resumes an unfinished compaction.
+ */
     public static final Bytes COMPACTED = Bytes.utf8("compacted");
 
     private KvTables() {}
 
     /**
-     * A put or a deletion.
-     *
-     * @param packed its place: see {@link Packed}
-     */
+ * A put or a deletion.
+ * @param packed its revision: see {@link Packed}
+ */
     public record Version(long packed, KeyValue keyValue) {
-        /** What an entry of the table says. */
+        /**
+ * Decodes a table entry.
+ */
         public static Version of(Bytes key, Bytes value) {
             var packed = Revisions.packed(key, value);
             return new Version(packed, Revisions.decode(packed, value.asByteBuffer(), true));
@@ -42,7 +47,9 @@ public final class KvTables {
         }
     }
 
-    /** The newest revision that one entry of any table tells of; 0 for none, or a damaged one. */
+    /**
+ * The newest revision in one entry of any table; 0 if it has none or is damaged.
+ */
     public static long revisionIn(String table, Bytes key, Bytes value) {
         if (table.equals(REVISIONS) && key.length() == Long.BYTES && !value.isEmpty()) {
             return Packed.mainOf(Revisions.packed(key, value));

@@ -15,16 +15,24 @@ public interface KvView {
     /** The newest published revision; 1 on a fresh store. */
     long revision();
 
-    /** The revision behind which history is gone; 0 or less when nothing was compacted. */
+    /**
+ * The compacted revision; 0 or less if nothing was compacted.
+ */
     long compactedRevision();
 
-    /** Keys that are known, deleted ones among them until a compaction forgets them. */
+    /**
+ * The number of indexed keys, including deleted ones that are not yet compacted.
+ */
     int keys();
 
-    /** What these take of this member's memory. */
+    /**
+ * The memory that these keys use on this member.
+ */
     KeyMemory memory();
 
-    /** What was done since this member opened its state. */
+    /**
+ * Operation counters since this member opened its state.
+ */
     KvCounts counts();
 
     /** A checksum up to a revision, 0 for the newest. Slow: reads every version. */
@@ -42,17 +50,17 @@ public interface KvView {
     KvAnswer range(Operation.Range range, AnswerRoom room);
 
     /**
-     * Reads what happened from one revision to another, or as much of it as is a good portion:
-     * always whole revisions, and at least one. The last one must be published.
-     *
-     * @param wanted the keys whose events to tell
-     */
+ * Reads a bounded batch of events between two revisions: always whole revisions, and at least one. The last revision must be published.
+ * @param wanted selects the keys
+ */
     History history(long from, long upTo, Predicate<Bytes> wanted);
 
-    /** An event with what its key was before, unless that is gone or there was nothing. */
+    /**
+ * Adds the key's previous version to an event, unless there was none or it is compacted.
+ */
     default Event withPrevious(Event event) {
         if (!event.isDeletion() && event.kv().createRevision() == event.kv().modRevision()) {
-            return event; // A transaction may have deleted the key first: that was another life.
+            return event; // A transaction may have deleted the key first, in an earlier generation.
         }
         var before =
                 new Operation.Range(
@@ -73,10 +81,9 @@ public interface KvView {
     KvAnswer readOnlyTxn(Operation.Txn txn, AnswerRoom room);
 
     /**
-     * What happened to a key; of a deleted one only key and mod revision are known.
-     *
-     * @param previous the key's version before, where that was asked for and there was one
-     */
+ * A change of a key; a deletion has only key and mod revision.
+ * @param previous the key's previous version, if requested and present
+ */
     record Event(KeyValue kv, boolean isDeletion, @Nullable KeyValue previous) {
         private static final long OVERHEAD = 64;
 
@@ -88,12 +95,11 @@ public interface KvView {
     }
 
     /**
-     * A stretch of history.
-     *
-     * @param events in the order in which they happened
-     * @param upTo the last revision that was looked at
-     * @param isCompacted whether its beginning is gone; then nothing is told
-     */
+ * A batch of events.
+ * @param events in revision order
+ * @param upTo the last revision scanned
+ * @param isCompacted whether its start is compacted; then there are no events
+ */
     record History(List<Event> events, long upTo, boolean isCompacted) {
         static final History GONE = new History(List.of(), 0, true);
     }

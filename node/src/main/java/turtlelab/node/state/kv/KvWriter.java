@@ -14,9 +14,7 @@ import turtlelab.node.state.kv.index.KeyIndex;
 import turtlelab.node.state.kv.index.Packed;
 
 /**
- * One request that may write, from its checks to its answer: everything in it happens at the
- * revision after {@code before}, numbered in order. Nothing is written when it is refused, unless
- * for the size of its answer: that is another one on each member. Apply thread; used once.
+ * An executor of one write request. All its changes get the revision after {@code before}, with ascending sub-revisions. A rejected request writes nothing, unless it is rejected for its response size, which differs between members. Apply thread; single use.
  */
 final class KvWriter {
     private final KeyIndex index;
@@ -61,14 +59,18 @@ final class KvWriter {
                 .orElseGet(() -> new KvAnswer.Answered(answer));
     }
 
-    /** Only a nested answer has no revision of its own; the outermost tells the store's. */
+    /**
+ * A nested transaction's result has no revision; the outermost has the store's.
+ */
     private KvResult top(KvResult answer) {
         return answer instanceof KvResult.TxnDone(var succeeded, var answers, _)
                 ? new KvResult.TxnDone(succeeded, answers, revision())
                 : answer;
     }
 
-    /** Inside a transaction etcd names a missing key before a missing lease. */
+    /**
+ * Inside a transaction etcd reports a missing key before a missing lease.
+ */
     private Optional<Rejection> refusePuts(Plan plan) {
         for (var step : plan.steps()) {
             var refusal =
@@ -128,7 +130,7 @@ final class KvWriter {
             case Operation.Range range -> range(range);
             case Operation.Put put -> put(put);
             case Operation.Delete delete -> delete(delete);
-            case Operation.Txn _ -> throw new IllegalStateException("a transaction is a branch");
+            case Operation.Txn _ -> throw new IllegalStateException("a transaction must be planned as a branch");
         };
     }
 
@@ -138,7 +140,7 @@ final class KvWriter {
             try {
                 return reader.range(range, new KvReader.Moment(revision(), before.compacted()));
             } catch (KvReader.TooLarge _) {
-                // The answer as a whole will tell; what else is to be written is written.
+                // The response will report the overflow; the remaining writes still run.
             }
         }
         return new KvResult.Ranged(List.of(), 0, false, revision());
@@ -168,7 +170,9 @@ final class KvWriter {
         return new KvResult.Put(told ? previous : null, revision());
     }
 
-    /** For a put on its own, etcd checks and reads the key in one look. */
+    /**
+ * For a put outside a transaction, etcd checks and reads the key in one lookup.
+ */
     private void count(Operation.Put put) {
         tally.put();
         if (keepsSomething(put) ? inTxn : put.prevKv()) {
@@ -194,8 +198,7 @@ final class KvWriter {
         }
         var previous = new ArrayList<KeyValue>();
         var deleted = 0;
-        // One name at a time: all of them might be more than the heap can hold. That the keys get
-        // new histories on the way leaves the walk where it is.
+        // One key at a time, since all of them might not fit in the heap. Replacing their histories does not disturb the cursor.
         for (var walk = index.in(delete.range()); walk.next(); ) {
             if (walk.history().isLive()) {
                 delete(Bytes.wrap(walk.key()), delete.prevKv() ? previous : null);
@@ -211,7 +214,9 @@ final class KvWriter {
         }
     }
 
-    /** Deletes keys that are there, in the order given. */
+    /**
+ * Deletes existing keys, in the order given.
+ */
     void deleteAll(List<Bytes> keys) {
         for (var key : keys) {
             tally.deletion();

@@ -3,17 +3,18 @@ package turtlelab.node.state.kv;
 import java.util.List;
 import turtlelab.node.base.Bytes;
 
-/** What a v3 transaction may contain; {@link Range} alone also stands for a plain read. */
+/**
+ * An operation of a v3 transaction; a {@link Range} on its own is a plain read.
+ */
 public sealed interface Operation {
 
     /**
-     * Sets a key.
-     *
-     * @param lease 0 for none
-     * @param prevKv whether the answer carries what was there before
-     * @param ignoreValue keep the value that is there
-     * @param ignoreLease keep the lease that is there
-     */
+ * Sets a key.
+ * @param lease 0 for none
+ * @param prevKv whether the response includes the previous version
+ * @param ignoreValue keep the current value
+ * @param ignoreLease keep the current lease
+ */
     record Put(
             Bytes key,
             Bytes value,

@@ -10,8 +10,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.Rejection;
 
 /**
- * What can be refused without looking at the state: the doors ask before they propose, the state
- * asks again.
+ * Stateless validation of operations. The APIs run it before proposing, and the state again on apply.
  */
 public final class OperationCheck {
     /**
@@ -21,19 +20,17 @@ public final class OperationCheck {
     public static final int MAX_DEPTH = 129;
 
     /**
-     * Stands for an operation of a transaction that is none of the four kinds, so that it is
-     * refused in its turn. This one object does; it never reaches the log.
-     */
+ * A sentinel for a transaction operation of none of the four kinds, so that it is rejected in order. Compared by identity; it never reaches the log.
+ */
     public static final Operation HOLE =
             new Operation.Range(KeyRange.single(Bytes.EMPTY), RangeOptions.ALL);
 
     private OperationCheck() {}
 
     /**
-     * Why an operation can never be right.
-     *
-     * @param maxTxnOps operations (or guards) in one branch, what is nested in it included
-     */
+ * The rejection of an operation that is invalid in any state.
+ * @param maxTxnOps operations (or compares) in one branch, including nested ones
+ */
     @SuppressWarnings("ReferenceEquality") // An equal range is one without a key.
     public static Optional<Rejection> refusal(Operation operation, int maxTxnOps) {
         return switch (operation) {
@@ -61,7 +58,9 @@ public final class OperationCheck {
         return key.isEmpty() ? Optional.of(Rejection.EMPTY_KEY) : Optional.empty();
     }
 
-    /** Sizes and single operations; what is nested has the rest of the budget. */
+    /**
+ * Checks sizes and single operations; nested transactions get the rest of the budget.
+ */
     private static Optional<Rejection> shape(Operation.Txn txn, int budget, int depthLeft) {
         var width =
                 Math.max(
@@ -99,11 +98,8 @@ public final class OperationCheck {
     }
 
     /**
-     * What one branch puts and deletes. As in etcd, the two branches of a nested transaction
-     * exclude each other; a nested delete counts against what comes after it and against the outer
-     * puts; and the end of an open delete ("from this key on") is taken literally, so that it meets
-     * nothing.
-     */
+ * The keys that one branch puts and deletes. As in etcd, the two branches of a nested transaction exclude each other; a nested delete conflicts with later operations and with the outer puts; and the end of an open delete ("from this key on") is taken literally, so it conflicts with nothing.
+ */
     private static final class Touched {
         private final Set<Bytes> puts = new HashSet<>();
         private final Spans deletes = new Spans();

@@ -6,8 +6,7 @@ import java.util.Optional;
 import turtlelab.node.state.Rejection;
 
 /**
- * The branches a request takes. All guards, nested ones too, see what was there before the request:
- * the whole path is known before anything is written (as in etcd).
+ * The branches that a request takes. As in etcd, all compares, including nested ones, see the state before the request, so the whole path is known before any write.
  */
 record Plan(List<Step> steps) {
     /** One operation, or a transaction with the branch it takes. */
@@ -33,7 +32,9 @@ record Plan(List<Step> steps) {
         return new Branch(succeeded, of(succeeded ? txn.success() : txn.failure(), reader, moment));
     }
 
-    /** A range of the path at a future or compacted revision refuses the whole request. */
+    /**
+ * Rejects the whole request if a range on the path is at a future or compacted revision.
+ */
     Optional<Rejection> refuseRanges(KvReader.Moment moment) {
         for (var step : steps) {
             var refusal =
@@ -52,7 +53,9 @@ record Plan(List<Step> steps) {
         return Optional.empty();
     }
 
-    /** Answers a path that holds ranges only. */
+    /**
+ * Executes a read-only path.
+ */
     List<KvResult> read(KvReader reader, KvReader.Moment moment) {
         var answers = new ArrayList<KvResult>(steps.size());
         for (var step : steps) {

@@ -19,10 +19,8 @@ public record RangeOptions(
         long minCreate,
         long maxCreate) {
     /**
-     * The revision of a read that is refused as compacted, whatever the state. Earlier versions
-     * refuse it too, as a future one, so all members of a cluster write the same. A negative number
-     * cannot say it: in their logs that means now.
-     */
+ * A sentinel revision that is always rejected as compacted. Earlier versions reject it too, as a future revision, so all members write the same. A negative number would not work: in their logs it means the current revision.
+ */
     public static final long BEFORE_HISTORY = Long.MAX_VALUE;
 
     /** Everything now, in key order. */

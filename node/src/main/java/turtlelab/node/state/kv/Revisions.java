@@ -13,13 +13,7 @@ import turtlelab.node.storage.Table;
 import turtlelab.node.storage.Unfinished;
 
 /**
- * The versions of all keys by revision, written in append order.
- *
- * <p>The first 62 bits of a version's place, which is its {@link Packed packed revision}, are the
- * table's key. The value is: kind, key and, for a put, create revision, version, lease and value.
- *
- * <p>A request is one revision, however much it writes. What has been written is put on disk in
- * parts whenever it becomes too much for the heap, also in the middle of a request.
+ * The table of all key versions, appended in revision order. <p>The table key is the first 62 bits of a version's {@link Packed packed revision}. The value is: kind, key and, for a put, create revision, version, lease and value. <p>A request is one revision, however much it writes. Changes are flushed to disk whenever they grow too large for the heap, even in the middle of a request.
  */
 final class Revisions {
     private static final byte PUT = 1;
@@ -27,7 +21,9 @@ final class Revisions {
     private static final int MOST_REVISIONS = 4096;
     private static final long ENOUGH_BYTES = 256 * 1024;
 
-    /** More than replicas let gather between two requests, so that it is rarely a matter. */
+    /**
+ * Above the replica's commit threshold, so that partial flushes are rare.
+ */
     private static final long MOST_HELD = HeapShares.UNCOMMITTED * 3 / 2;
 
     private final Storage storage;
@@ -93,15 +89,16 @@ final class Revisions {
     }
 
     /**
-     * The version at a place, its value left out on demand; null when it is not (or no longer)
-     * there.
-     */
+ * The version at a packed revision, optionally without its value; null if it is absent.
+ */
     @Nullable KeyValue load(long packed, boolean withValue) {
         var stored = table.get(place(packed));
         return stored == null ? null : decode(packed, stored.asByteBuffer(), withValue);
     }
 
-    /** Tells every version in order, without values. */
+    /**
+ * Visits every version in order, without values.
+ */
     void scan(Visitor visitor) {
         for (var walk = walk(); walk.next(); ) {
             var packed = walk.packed();
@@ -109,12 +106,16 @@ final class Revisions {
         }
     }
 
-    /** Walks over all versions that are there now, in order. */
+    /**
+ * A cursor over all stored versions, in order.
+ */
     Walk walk() {
         return walkFrom(Bytes.EMPTY);
     }
 
-    /** Walks over those that are there at or behind a place. */
+    /**
+ * A cursor over the versions at or after a packed revision.
+ */
     Walk walkFrom(long packed) {
         return walkFrom(place(packed));
     }
@@ -124,9 +125,8 @@ final class Revisions {
     }
 
     /**
-     * Reads whole revisions, until the last one asked for or until it is enough: both what is told
-     * and what is looked at has a bound.
-     */
+ * Reads whole revisions up to the last one requested, within limits on the bytes returned and the revisions scanned.
+ */
     KvView.History history(long from, long upTo, Predicate<Bytes> wanted) {
         var events = new ArrayList<KvView.Event>();
         var weight = 0L;
@@ -144,7 +144,9 @@ final class Revisions {
         return new KvView.History(events, enough, false);
     }
 
-    /** Where a walk over the table stands. {@link #next} first; used by one thread. */
+    /**
+ * A cursor over the table. Call {@link #next} first. Not thread-safe.
+ */
     static final class Walk {
         private final Table.Entries entries;
         private Bytes stored = Bytes.EMPTY;
@@ -187,7 +189,9 @@ final class Revisions {
         return bytes(stored, (int) var(stored));
     }
 
-    /** Who is told versions. */
+    /**
+ * A visitor of versions.
+ */
     interface Visitor {
         void visit(long packed, KeyValue version);
     }

@@ -10,13 +10,12 @@ import turtlelab.node.state.kv.index.KeyHistory;
 import turtlelab.node.state.kv.index.Packed;
 
 /**
- * What a range gives when it is filtered or sorted. The index knows all that this takes of the
- * newest versions; of older ones it is read without their values. A value is read only when it is
- * sorted by. Of a limited range no more is remembered than the best, and of any no more than fits
- * into the answer. Used by one thread.
+ * A collector of the results of a filtered or sorted range. The index has the sort keys of the newest versions; older ones are loaded without values, and values only to sort by value. It retains only the top entries of a limited range, and never more than fits into the response. Not thread-safe.
  */
 final class Selection implements KvReader.Finds {
-    /** Nothing that fits is left out. */
+    /**
+ * No limit other than the response size.
+ */
     private static final long ALL = Long.MAX_VALUE;
 
     private final RangeOptions options;
@@ -30,10 +29,9 @@ final class Selection implements KvReader.Finds {
     private long keptBytes;
 
     /**
-     * Nothing found yet.
-     *
-     * @param room how many bytes the answer may hold
-     */
+ * Creates an empty selector.
+ * @param room how many bytes the response may hold
+ */
     Selection(RangeOptions options, Loading loading, long room) {
         this.options = options;
         this.loading = loading;
@@ -50,17 +48,18 @@ final class Selection implements KvReader.Finds {
     }
 
     /**
-     * A version that may be given.
-     *
-     * @param rank what it is sorted by, but for values
-     * @param number in the order of the keys, which decides when all else is equal
-     * @param bytes that it is known to take
-     * @param value if that is sorted by, and there is room to remember it
-     */
+ * A version that may be returned.
+ * @param rank its sort key, unless sorted by value
+ * @param number its position in key order, which breaks ties
+ * @param bytes its known size
+ * @param value set if sorted by value and within the memory limit
+ */
     private record Candidate(
             long place, long rank, long number, long bytes, @Nullable Bytes value) {}
 
-    /** Whether a range is answered by the first keys that are found. */
+    /**
+ * Whether the range needs sorting or filtering.
+ */
     static boolean isNeededFor(RangeOptions options) {
         return isSorted(options) || hasCreateBound(options) || hasModBound(options);
     }
@@ -77,22 +76,30 @@ final class Selection implements KvReader.Finds {
         }
     }
 
-    /** How many keys were found, whether they passed or not, as etcd counts. */
+    /**
+ * The number of keys before filtering, as etcd counts.
+ */
     long total() {
         return found;
     }
 
-    /** Whether more passed than were asked for. */
+    /**
+ * Whether more keys passed the filters than the limit allows.
+ */
     boolean hasMore() {
         return options.limit() > 0 && passed > options.limit();
     }
 
-    /** Whether what is to be given may fit into the answer. */
+    /**
+ * Whether the results may fit into the response.
+ */
     boolean mayFit() {
         return keptBytes <= room || (options.keysOnly() && most != ALL);
     }
 
-    /** Where the versions are that are to be given, in their order. */
+    /**
+ * The packed revisions of the results, in result order.
+ */
     List<Long> places() {
         var sorted = new ArrayList<>(kept);
         sorted.sort(order);
@@ -101,7 +108,7 @@ final class Selection implements KvReader.Finds {
 
     private void consider(long place, KeyHistory.Life life) {
         if (most == ALL && keptBytes > room) {
-            return; // It will not fit, whatever comes.
+            return; // The response is already too large.
         }
         var candidate = candidate(place, life);
         if (kept.size() == most) {
@@ -132,7 +139,9 @@ final class Selection implements KvReader.Finds {
         return new Candidate(place, rank, found, KvReader.OVERHEAD + value.length(), value);
     }
 
-    /** Values for which there is no room are read once more whenever they are compared. */
+    /**
+ * Values beyond the memory limit are dropped, and reloaded for each comparison.
+ */
     private Candidate remembered(Candidate it) {
         return it.value() == null || keptBytes + it.bytes() <= room
                 ? it
@@ -171,7 +180,9 @@ final class Selection implements KvReader.Finds {
         return options.minCreate() != 0 || options.maxCreate() != 0;
     }
 
-    /** Keys are found in their order; all else is ascending unless told otherwise. */
+    /**
+ * Keys arrive in key order; other targets sort ascending by default.
+ */
     private static boolean isSorted(RangeOptions options) {
         return options.target() != RangeOptions.SortTarget.KEY
                 || options.order() == RangeOptions.SortOrder.DESCENDING;

@@ -1,4 +1,6 @@
-/** The v3 key space: many versions of each key, by revision. */
+/**
+ * The v3 MVCC store: multiple versions of each key, by revision.
+ */
 @NullMarked
 package turtlelab.node.state.kv;
 

@@ -5,8 +5,7 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import turtlelab.node.base.Bytes;
 
 /**
- * A granted lease. How long it still runs is not part of it: that is the leader's own reckoning,
- * since state knows no clock.
+ * A granted lease. Only the leader tracks its remaining time, since the replicated state has no clock.
  */
 public final class Lease {
     private final long number;
@@ -20,7 +19,9 @@ public final class Lease {
         this.ttlSeconds = ttlSeconds;
     }
 
-    /** Its place in the order in which this member learned of leases; means nothing elsewhere. */
+    /**
+ * Its sequence number on this member; meaningless on others.
+ */
     public long number() {
         return number;
     }
@@ -29,12 +30,16 @@ public final class Lease {
         return id;
     }
 
-    /** How long it runs from the grant or from a keepalive on. */
+    /**
+ * The time to live after a grant or keepalive.
+ */
     public long ttlSeconds() {
         return ttlSeconds;
     }
 
-    /** The keys that go with it, ascending; any thread. */
+    /**
+ * The attached keys, ascending; any thread.
+ */
     public List<Bytes> keys() {
         return List.copyOf(keys);
     }

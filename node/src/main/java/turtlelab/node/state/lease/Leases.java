@@ -18,21 +18,20 @@ import turtlelab.node.state.kv.KvStore;
 import turtlelab.node.storage.Table;
 
 /**
- * Which leases there are and which keys hang on them. On disk is only what cannot be told from the
- * key space: id and TTL. An attachment is the lease that a key's newest version names, so it is
- * found again by the one scan with which the {@link KvStore} opens.
- *
- * <p>Changed by the apply thread alone. A put of a key without a lease costs one look into a map,
- * and that only while some key has one.
+ * A store of leases and their attached keys. Only id and TTL are on disk. A key is attached to the lease of its newest version, so attachments are rebuilt by the scan that opens the {@link KvStore}. <p>Only the apply thread changes it. A put without a lease costs one map lookup, and only while some key has a lease.
  */
 public final class Leases implements KvStore.Leases, LeaseView {
-    /** Has the TTL in seconds for each identity, both as eight bytes. */
+    /**
+ * Maps each id to its TTL in seconds, both as eight bytes.
+ */
     public static final String TABLE = "leases";
 
     /** The longest TTL, as in etcd: about 285 years. */
     public static final long MAX_TTL_SECONDS = 9_000_000_000L;
 
-    /** From a second to eight million of them, as etcd counts. */
+    /**
+ * Histogram buckets from one to eight million seconds, as in etcd.
+ */
     private static final int TTL_BOUNDS = 24;
 
     private final Table table;
@@ -52,7 +51,9 @@ public final class Leases implements KvStore.Leases, LeaseView {
         }
     }
 
-    /** Notes a new lease; empty when done, or why not. */
+    /**
+ * Adds a lease. Returns the rejection, or empty on success.
+ */
     public Optional<Rejection> grant(long id, long ttlSeconds) {
         if (id == 0) {
             return Optional.of(Rejection.LEASE_NOT_FOUND);
@@ -71,10 +72,9 @@ public final class Leases implements KvStore.Leases, LeaseView {
     }
 
     /**
-     * Ends a lease; empty when done, or why not.
-     *
-     * @param deletion deletes its keys, given in ascending order, in one revision
-     */
+ * Revokes a lease. Returns the rejection, or empty on success.
+ * @param deletion deletes its keys, given in ascending order, in one revision
+ */
     public Optional<Rejection> revoke(long id, Consumer<List<Bytes>> deletion) {
         var lease = byId.get(id);
         if (lease == null) {
@@ -145,14 +145,15 @@ public final class Leases implements KvStore.Leases, LeaseView {
     }
 
     /**
-     * Tells of the identities and TTLs that are granted, in whatever order that came about; equal
-     * on members with equal leases. For the apply thread.
-     */
+ * An order-independent checksum of the granted ids and TTLs. Apply thread.
+ */
     public long checksum() {
         return checksum;
     }
 
-    /** A sum of numbers that are alike would hide too much; these are not (MurmurHash3's end). */
+    /**
+ * MurmurHash3's finalizer, since sums of similar numbers would collide too easily.
+ */
     private static long mixed(Lease lease) {
         long mixed = lease.id() * 0x9e3779b97f4a7c15L + lease.ttlSeconds();
         mixed = (mixed ^ (mixed >>> 33)) * 0xff51afd7ed558ccdL;

@@ -1,4 +1,6 @@
-/** Leases as replicated state: which there are, how long they run, which keys hang on them. */
+/**
+ * Leases as replicated state: ids, TTLs and attached keys.
+ */
 @NullMarked
 package turtlelab.node.state.lease;
 

@@ -9,19 +9,16 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.v2.V2View;
 
 /**
- * The state right behind one entry of the log, as far as there is no history to look it up in
- * later. Equal on all members.
- *
+ * The unversioned parts of the state right after one log entry, which could not be looked up later. Equal on all members.
  * @param index of the entry
  * @param revision of the v3 key space
- * @param compacted revision of it
- * @param leases a checksum of them and of the accounts
+ * @param compacted its compacted revision
+ * @param leases a checksum of leases and accounts
  */
 public record Cut(long index, long revision, long compacted, long leases, V2View v2) {
     /**
-     * The entry at which members cut: it disarms an alarm of nobody, which changes nothing, and
-     * which also members understand that know nothing of cuts.
-     */
+ * The entry that triggers a checkpoint. It disarms an alarm of no member, so it is a no-op that versions without checkpoints also accept.
+ */
     public static final Command HERE =
             new Command.DisarmAlarm(new RaisedAlarm(new MemberId(-1), Alarm.CORRUPT));
 

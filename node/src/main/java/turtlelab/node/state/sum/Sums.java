@@ -5,17 +5,18 @@ import java.util.Optional;
 import turtlelab.node.state.kv.KvView;
 
 /**
- * What one member tells of its data at a {@link Cut}.
- *
- * @param cut its checksum
- * @param versions of each stretch that was asked for, up to the revision of the cut
+ * One member's hashes at a {@link Cut}.
+ * @param cut the checkpoint's checksum
+ * @param versions the hash of each requested span, up to the checkpoint's revision
  */
 public record Sums(int cut, List<Stretch.Sum> versions) {
     public Sums {
         versions = List.copyOf(versions);
     }
 
-    /** The answer to a question; empty while the key space has not come to the cut. */
+    /**
+ * Computes the hashes; empty until the key space has reached the checkpoint.
+ */
     public static Optional<Sums> of(Cut cut, Question question, KvView kv) {
         return kv.revision() < cut.revision()
                 ? Optional.empty()
@@ -28,12 +29,13 @@ public record Sums(int cut, List<Stretch.Sum> versions) {
     }
 
     /**
-     * What to tell of.
-     *
-     * @param index of the cut
-     */
+ * A request for hashes.
+ * @param index of the checkpoint
+ */
     public record Question(long index, List<Stretch> stretches) {
-        /** More than anybody has to ask for at once. */
+        /**
+ * More than any request needs.
+ */
         public static final int MOST_STRETCHES = 4;
 
         public Question {

@@ -1,6 +1,8 @@
 package turtlelab.node.state.v2;
 
-/** What an event says was done, in etcd's words. */
+/**
+ * The action of a v2 event, with etcd's name for it.
+ */
 public enum V2Action {
     GET("get"),
     SET("set"),
@@ -25,7 +27,9 @@ public enum V2Action {
         };
     }
 
-    /** The word on the wire. */
+    /**
+ * The name on the wire.
+ */
     public String word() {
         return word;
     }

@@ -29,11 +29,12 @@ public sealed interface V2Command {
     record CompareAndDelete(String path, Condition condition) implements V2Command {}
 
     /**
-     * Deletes what was to expire at or before the given time, soonest first, at most {@link #MOST}
-     * keys: whoever proposed it looks whether more is due. {@code path} is the root.
-     */
+ * Deletes up to {@link #MOST} keys that expire at or before the given time, soonest first; the proposer checks whether more are due. {@code path} is the root.
+ */
     record Expire(String path, long untilMillis) implements V2Command {
-        /** So that one entry of the log keeps no member from the next for long. */
+        /**
+ * Bounds the time that one log entry takes to apply.
+ */
         public static final int MOST = 500;
 
         public Expire(long untilMillis) {
@@ -69,9 +70,13 @@ public sealed interface V2Command {
         }
     }
 
-    /** {@code value} null and {@code index} 0 mean: not asked. */
+    /**
+ * A precondition; a null {@code value} and an {@code index} of 0 are not checked.
+ */
     record Condition(@Nullable String value, long index) {
-        /** What does not hold, in etcd's words, {@code [given != actual]}; empty when all does. */
+        /**
+ * The failed parts in etcd's format, {@code [given != actual]}; empty if all hold.
+ */
         public String mismatch(String actualValue, long actualIndex) {
             var byValue =
                     value == null || value.equals(actualValue) ? "" : part(value, actualValue);

@@ -3,9 +3,7 @@ package turtlelab.node.state.v2;
 import java.util.EnumMap;
 
 /**
- * How often each action succeeded and failed on one member since it started (etcd's store
- * statistics). Not part of the replicated state. The counting side belongs to the apply thread;
- * readers get copies.
+ * Success and failure counters per action since this member started (etcd's store statistics). Not replicated. The apply thread counts; readers get copies.
  */
 public final class V2Counts {
     private final EnumMap<V2Action, Long> successes;

@@ -4,15 +4,13 @@ import java.util.function.Predicate;
 import turtlelab.node.state.v2.V2Result.Event;
 
 /**
- * What a watcher wants to hear of: a key, and with {@code recursive} all below it.
- *
+ * A watcher's event filter: a key and, with {@code recursive}, everything below it.
  * @param path clean, {@code /} for everything
  */
 public record V2Interest(String path, boolean recursive) implements Predicate<Event> {
     /**
-     * Whether an event concerns this. The end of a directory concerns everybody who watches below
-     * it; hidden keys concern only those who name them, and a refresh nobody.
-     */
+ * Whether an event matches. Removing a directory matches all watchers below it; hidden keys match only watchers that name them; a refresh matches none.
+ */
     @Override
     public boolean test(Event event) {
         if (event.refresh()) {
@@ -24,7 +22,9 @@ public record V2Interest(String path, boolean recursive) implements Predicate<Ev
                 || (endsDirectory(event) && V2Path.isBelow(path, key));
     }
 
-    /** Whether an event takes a directory away, and with it all below. */
+    /**
+ * Whether an event removes a directory and everything below it.
+ */
     public static boolean endsDirectory(Event event) {
         var previous = event.previous();
         return previous != null && previous.dir() && event.action().removes();

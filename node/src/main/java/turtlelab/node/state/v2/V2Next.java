@@ -1,11 +1,17 @@
 package turtlelab.node.state.v2;
 
-/** What the history of the v2 tree holds for a watcher from some index on. */
+/**
+ * The result of searching the v2 history for a watcher's next event.
+ */
 public sealed interface V2Next {
-    /** The first event that concerns it. */
+    /**
+ * The first matching event.
+ */
     record Found(V2Result.Event event) implements V2Next {}
 
-    /** Nothing so far; {@code index} is the last one that was looked at. */
+    /**
+ * No match yet; {@code index} is the last one searched.
+ */
     record UpToDate(long index) implements V2Next {}
 
     /** The history no longer reaches back that far: etcd's error 401. */

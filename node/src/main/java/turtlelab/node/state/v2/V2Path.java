@@ -50,7 +50,9 @@ public final class V2Path {
         return path.isEmpty() ? ROOT : path.toString();
     }
 
-    /** Whether a path lies below another, at any depth; none lies below itself. */
+    /**
+ * Whether a path is a strict descendant of another.
+ */
     public static boolean isBelow(String path, String ancestor) {
         return ancestor.equals(ROOT)
                 ? !path.equals(ROOT)
@@ -76,7 +78,9 @@ public final class V2Path {
         return left.length() - right.length();
     }
 
-    /** UTF-8 puts what UTF-16 writes as surrogates behind everything else. */
+    /**
+ * In UTF-8 order, surrogate pairs sort after all other characters.
+ */
     private static char byteRank(char c) {
         if (c < Character.MIN_SURROGATE) {
             return c;

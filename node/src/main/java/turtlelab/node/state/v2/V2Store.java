@@ -3,7 +3,9 @@ package turtlelab.node.state.v2;
 import java.util.function.BiConsumer;
 import turtlelab.node.base.Bytes;
 
-/** Where the tree keeps its nodes or its newest events; committed by whoever owns the file. */
+/**
+ * A backing store for the tree's nodes or its newest events. The file's owner commits it.
+ */
 public interface V2Store {
     void put(Bytes key, Bytes value);
 

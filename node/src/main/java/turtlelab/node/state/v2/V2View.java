@@ -1,6 +1,8 @@
 package turtlelab.node.state.v2;
 
-/** One moment of the v2 tree for readers: immutable, safe from any thread. */
+/**
+ * An immutable, thread-safe snapshot of the v2 tree.
+ */
 public interface V2View {
     /** The tree's index at this moment. */
     long index();
@@ -16,11 +18,9 @@ public interface V2View {
     V2Result get(String path, boolean recursive, boolean sorted);
 
     /**
-     * What happened to a key at or after an index: the newest thousand changes of all keys are
-     * known, as in etcd.
-     *
-     * @param from at least 1; may lie in the future
-     */
+ * The first matching event at or after an index. As in etcd, the last thousand changes of all keys are retained.
+ * @param from at least 1; may be in the future
+ */
     V2Next next(V2Interest interest, long from);
 
     /**

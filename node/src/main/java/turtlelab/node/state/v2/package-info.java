@@ -1,4 +1,6 @@
-/** The v2 key space in words: commands, events and errors, views; its rooms follow. */
+/**
+ * The types of the v2 key space: commands, events, errors and views. Subpackages implement it.
+ */
 @NullMarked
 package turtlelab.node.state.v2;
 

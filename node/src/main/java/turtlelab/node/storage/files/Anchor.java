@@ -11,13 +11,11 @@ import org.h2.mvstore.DataUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where a start begins to read: at the chunk of one commit. It begins as the header that MVStore
- * itself would write, so that its own tools open the file too.
- *
+ * A pointer to the chunk of the commit that recovery starts from. It begins with MVStore's own header, so that MVStore's tools can open the file too.
  * @param version of the commit, 0 for an empty file
- * @param chunk its number
- * @param block where it lies
- * @param unsynced what must be found as it was written for the commit to be whole
+ * @param chunk the chunk's id
+ * @param block the chunk's position
+ * @param unsynced the extents that must be intact for the commit to be valid
  */
 record Anchor(long version, int chunk, long block, List<Extent> unsynced) {
     static final int BLOCK = 4096;
@@ -26,12 +24,16 @@ record Anchor(long version, int chunk, long block, List<Extent> unsynced) {
     private static final int HEADER = 256;
     private static final int FIXED = HEADER + 2 * Long.BYTES + 3 * Integer.BYTES;
 
-    /** The most places that fit into so many bytes. */
+    /**
+ * The maximum number of extents that fit into this many bytes.
+ */
     static int mostExtents(int bytes) {
         return (bytes - FIXED) / Extent.BYTES;
     }
 
-    /** Some blocks in a row, and the checksum of what was written there. */
+    /**
+ * A run of blocks and the checksum of their content.
+ */
     record Extent(int block, int blocks, int sum) {
         private static final int BYTES = 3 * Integer.BYTES;
 
@@ -75,7 +77,9 @@ record Anchor(long version, int chunk, long block, List<Extent> unsynced) {
         return true;
     }
 
-    /** One of MVStore's two header blocks, as it wants to find them. */
+    /**
+ * One of the two header blocks, as MVStore expects it.
+ */
     byte[] header() {
         var fields = new HashMap<String, Object>();
         fields.put("H", 2);
@@ -103,7 +107,9 @@ record Anchor(long version, int chunk, long block, List<Extent> unsynced) {
         return buffer.putInt(sum(buffer.duplicate().flip())).flip();
     }
 
-    /** Total; null for what is none, or was not written to its end. */
+    /**
+ * Accepts any bytes; null if they are invalid or a torn write.
+ */
     static @Nullable Anchor decoded(ByteBuffer slot) {
         var from = slot.position();
         slot.position(from + HEADER);

@@ -8,13 +8,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first two blocks of a file, which say where a start begins to read.
- *
- * <p>A loss of power takes any part of what was not synced, and MVStore cannot tell a chunk that
- * lacks its middle from a whole one. So it is told where to begin. Two places in turn hold the
- * newest synced commit: each is written only when all that it needs is surely there. Two others
- * hold the newest commit of all, with the checksum of everything written since that sync: when the
- * process was killed it is whole, and when the power went it may be.
+ * The first two blocks of a file, which point to the commit that recovery starts from. <p>A power loss drops any part of the unsynced data, and MVStore cannot detect a chunk with a missing middle, so it is given its starting point. Two alternating slots hold the newest synced commit; each is written only after its data is durable. Two hint slots hold the newest commit of all, with checksums of everything written since that sync. That commit is intact after a kill, and may be after a power loss.
  */
 final class Anchors {
     static final int BYTES = 2 * Anchor.BLOCK;
@@ -35,7 +29,9 @@ final class Anchors {
         this.file = file;
     }
 
-    /** The newest commit that is whole; null for a file that nobody has written anchors to. */
+    /**
+ * The newest intact commit; null for a file without superblocks.
+ */
     @Nullable Anchor find() throws IOException {
         var blocks = ByteBuffer.allocate(BYTES);
         file.read(0, blocks.limit((int) Math.min(BYTES, file.size())));
@@ -59,9 +55,8 @@ final class Anchors {
     }
 
     /**
-     * Writes what was found once more where it is: after a sync that failed it may be in memory
-     * only, and the next sync would not know of it.
-     */
+ * Rewrites the recovered data in place. After a failed sync it may be only in the page cache, where the next sync would skip it.
+ */
     private void mend() throws IOException {
         for (var extent : unsynced) {
             var found = ByteBuffer.allocate(extent.length());
@@ -77,7 +72,9 @@ final class Anchors {
         return found == null || note.version() > found.version();
     }
 
-    /** Of two with the same version the first. */
+    /**
+ * The first wins a tie.
+ */
     private static @Nullable Anchor newer(@Nullable Anchor one, @Nullable Anchor other) {
         if (one == null || other == null) {
             return one == null ? other : one;
@@ -89,7 +86,9 @@ final class Anchors {
         return Anchor.decoded(blocks.duplicate().limit(from + length).position(from));
     }
 
-    /** The file begins anew: nothing that was found in it counts. */
+    /**
+ * Empties the file and forgets its commits.
+ */
     void restart() throws IOException {
         file.truncate(0);
         newest = Anchor.EMPTY;
@@ -97,14 +96,18 @@ final class Anchors {
         unsynced.clear();
     }
 
-    /** What a start has found without an anchor: it counts from the next sync on. */
+    /**
+ * Adopts a commit found without a superblock; the next sync records it.
+ */
     synchronized void adopt(Anchor commit) {
         if (durable == null && newest.version() == 0) {
             newest = commit;
         }
     }
 
-    /** Writes elsewhere in the file. What lay there before is needed no more. */
+    /**
+ * Writes outside the header, over data that is no longer needed.
+ */
     void write(long position, ByteBuffer bytes) throws IOException {
         var extent = Anchor.Extent.of(position, bytes);
         synchronized (this) {
@@ -116,13 +119,17 @@ final class Anchors {
         }
     }
 
-    /** A commit was written that a start may begin with. */
+    /**
+ * Records a commit that recovery may start from.
+ */
     synchronized void committed(Anchor commit) throws IOException {
         newest = commit;
         note();
     }
 
-    /** Makes the newest commit the one that is found whatever happens. One thread at a time. */
+    /**
+ * Makes the newest commit durable. One thread at a time.
+ */
     void sync() throws IOException {
         Anchor target;
         List<Anchor.Extent> covered;
@@ -142,7 +149,9 @@ final class Anchors {
         }
     }
 
-    /** What lies behind is about to be cut off: nothing needs it. */
+    /**
+ * Truncates the file, whose tail is no longer needed.
+ */
     synchronized void truncate(long size) throws IOException {
         if (unsynced.removeIf(extent -> (long) extent.end() * Anchor.BLOCK > size)) {
             note();
@@ -150,7 +159,9 @@ final class Anchors {
         file.truncate(size);
     }
 
-    /** Too much to check at a start, or to name here: then it begins with an earlier commit. */
+    /**
+ * Skipped if there is too much to list or to verify; recovery then uses an earlier commit.
+ */
     private void note() throws IOException {
         var blocks = unsynced.stream().mapToInt(Anchor.Extent::blocks).sum();
         if (unsynced.size() <= MOST_UNSYNCED && blocks <= MOST_UNSYNCED_BLOCKS) {

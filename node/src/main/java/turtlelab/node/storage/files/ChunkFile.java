@@ -9,11 +9,7 @@ import org.h2.mvstore.SFChunk;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where MVStore keeps its chunks: a {@link StateFile}. What it writes counts at the next start only
- * when {@link #commit} was told to: its own writes, whatever they are for, are not looked at.
- *
- * <p>After a write, a sync or a truncation that failed, all later ones fail: what the disk has is
- * no longer known, and a system may report it once only.
+ * An MVStore file store on a {@link StateFile}. Recovery sees only commits made through {@link #commit}; writes that MVStore makes on its own are ignored. <p>After a failed write, sync or truncation, all later ones fail: the disk's content is unknown, and the OS may report the error only once.
  */
 public final class ChunkFile extends TimelessStore {
     private final StateFile file;
@@ -22,7 +18,9 @@ public final class ChunkFile extends TimelessStore {
     private final Object syncing = new Object();
     private volatile @Nullable Throwable failure;
 
-    /** Takes the file over. */
+    /**
+ * Takes ownership of the file.
+ */
     public ChunkFile(StateFile file, String name, int cacheMegabytes) throws IOException {
         super(cacheMegabytes);
         this.file = file;
@@ -37,7 +35,9 @@ public final class ChunkFile extends TimelessStore {
         setSize(file.size());
     }
 
-    /** Writes all changes, as what the next start finds. One thread, whose changes they are. */
+    /**
+ * Commits all changes and makes them the recovery point. Writer thread only.
+ */
     @Override
     public void commit() {
         getMvStore().commit();
@@ -72,7 +72,9 @@ public final class ChunkFile extends TimelessStore {
         return bytes.flip();
     }
 
-    /** The header is not written: {@link Anchors} are there instead. */
+    /**
+ * Skips MVStore's header, which {@link Anchors} replaces.
+ */
     @Override
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
         int length = bytes.remaining();
@@ -113,9 +115,8 @@ public final class ChunkFile extends TimelessStore {
     }
 
     /**
-     * A start begins where the anchor says, or not at all: MVStore, which looks for newer commits
-     * up to the end of the file, is told that it has none but the header.
-     */
+ * Forces recovery to start at the superblock. MVStore would scan to the end of the file for newer commits, so it is shown a file with only the header.
+ */
     @Override
     protected void readStoreHeader(boolean recoveryMode) {
         var size = size();

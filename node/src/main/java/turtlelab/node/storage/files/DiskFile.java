@@ -17,18 +17,14 @@ import java.util.concurrent.Semaphore;
 import turtlelab.node.base.DiskTrouble;
 
 /**
- * A file of the real file system that no interrupted thread can close.
- *
- * <p>Java closes a FileChannel for everybody when one of its readers is interrupted. What is used
- * here does not know interruption at all. Each reader takes a handle of its own, because a handle
- * has one position. They are opened together at the start, for later another file may have the
- * name, and closed together at the end: on Linux, closing any of them gives the lock away that the
- * process holds on the file.
+ * A real file that a thread interrupt cannot close. <p>Java closes a FileChannel for all threads when one reader is interrupted, so this class uses uninterruptible I/O. Each reader borrows a handle, because a handle has one position. All handles are opened up front, since the name may later refer to another file, and closed together, since on Linux closing any of them releases the process's lock on the file.
  */
 final class DiskFile implements StateFile {
     private static final int HANDLES = 8;
 
-    /** Asked before a file is opened: closing it again would give away the lock of the first. */
+    /**
+ * Checked before opening a file, since closing a second handle would release the lock.
+ */
     private static final Set<Object> OPEN = ConcurrentHashMap.newKeySet();
 
     private final Path path;

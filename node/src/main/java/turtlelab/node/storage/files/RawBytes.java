@@ -6,7 +6,9 @@ import org.h2.mvstore.DataUtils;
 import org.h2.mvstore.WriteBuffer;
 import org.h2.mvstore.type.BasicDataType;
 
-/** Byte arrays as MVStore keeps them: a length, then the bytes; ordered unsigned. */
+/**
+ * An MVStore data type for byte arrays: a length, then the bytes; ordered unsigned.
+ */
 public final class RawBytes extends BasicDataType<byte[]> {
     public static final RawBytes TYPE = new RawBytes();
 
@@ -17,7 +19,9 @@ public final class RawBytes extends BasicDataType<byte[]> {
         return ARRAY_HEADER + array.length;
     }
 
-    /** An estimate from some values is far too low where a few are a thousand times as large. */
+    /**
+ * Sampling underestimates badly when a few values are a thousand times larger than the rest.
+ */
     @Override
     public boolean isMemoryEstimationAllowed() {
         return false;

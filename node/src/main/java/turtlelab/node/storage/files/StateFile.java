@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * The port to one open file. Several threads may read at once, also while one writes and another
- * one syncs. All buffers are of the heap. It is of no consequence whether the calling thread is
- * interrupted.
+ * An open file. Several threads may read concurrently, also while one writes and another syncs. All buffers must be heap buffers. Thread interrupts have no effect.
  */
 public interface StateFile extends AutoCloseable {
     long size() throws IOException;
@@ -17,13 +15,19 @@ public interface StateFile extends AutoCloseable {
     /** Writes all that remains in the buffer; the file grows when it has to. */
     void write(long position, ByteBuffer bytes) throws IOException;
 
-    /** Cuts off what lies behind a size. */
+    /**
+ * Truncates the file to a size.
+ */
     void truncate(long size) throws IOException;
 
-    /** Returns when a loss of power can take back nothing that was done to the file before. */
+    /**
+ * Makes all earlier changes to the file durable.
+ */
     void sync() throws IOException;
 
-    /** Waits for who is at it; all that comes later fails. May be called again. */
+    /**
+ * Waits for running operations; later ones fail. Idempotent.
+ */
     @Override
     void close() throws IOException;
 }

@@ -4,34 +4,39 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The port to the folder where the state's file lives. Which files there are under which names
- * survives a loss of power only after {@link #sync}. It is of no consequence whether the calling
- * thread is interrupted.
+ * The directory of the state file. Directory changes survive a power loss only after {@link #sync}. Thread interrupts have no effect.
  */
 public interface StateFolder {
-    /** A file as people are told of it. */
+    /**
+ * A file's name for messages.
+ */
     String describe(String name);
 
     /** The names of all files, in order. */
     List<String> list() throws IOException;
 
     /**
-     * Opens a file, or makes an empty one that only its owner may read, and keeps others out.
-     *
-     * @throws FileInUse when it is open already, here or in another process
-     */
+ * Opens and locks a file, creating it with owner-only access if absent.
+ * @throws FileInUse if it is already open, here or in another process
+ */
     StateFile open(String name) throws IOException;
 
-    /** Gives a file another name in one step; a file that had that name is gone. */
+    /**
+ * Renames a file atomically, replacing any existing target.
+ */
     void rename(String from, String to) throws IOException;
 
     /** Removes a file, if it is there. */
     void delete(String name) throws IOException;
 
-    /** Returns when a loss of power can take back no creation, renaming or removal. */
+    /**
+ * Makes all earlier creates, renames and deletes durable.
+ */
     void sync() throws IOException;
 
-    /** A file that somebody else has open. */
+    /**
+ * Thrown when a file is already open.
+ */
     final class FileInUse extends IOException {
         private static final long serialVersionUID = 1;
 

@@ -10,9 +10,7 @@ import org.h2.mvstore.RandomAccessStore;
 import org.h2.mvstore.SFChunk;
 
 /**
- * How MVStore's chunks are moved together, wherever they are kept. It does not ask the time, so
- * that the same changes give the same file: chunks that nobody needs are free at once, whatever
- * their age.
+ * An MVStore file store that compacts chunks without reading the clock, so that the same changes give the same file. Unused chunks are freed immediately, whatever their age.
  */
 abstract class TimelessStore extends RandomAccessStore {
     private static final int WHATEVER_AGE = -1;
@@ -22,17 +20,20 @@ abstract class TimelessStore extends RandomAccessStore {
         super(Map.of("cacheSize", cacheMegabytes));
     }
 
-    /** Writes all changes, as what the next start finds. */
+    /**
+ * Commits all changes and makes them the recovery point.
+ */
     abstract void commit();
 
-    /** Not in the middle of a commit: a sync would be needed before. */
+    /**
+ * Disabled during a commit, since it would need a sync first.
+ */
     @Override
     protected void shrinkStoreIfPossible(int minPercent) {}
 
     /**
-     * The same as MVStore's, which waits for its lock as long as nobody interrupts, and ten
-     * milliseconds at most.
-     */
+ * Like MVStore's version, but without its interruptible lock wait of at most 10 ms.
+ */
     @Override
     public boolean compact(int targetFillRate, int write) {
         if (!hasPersistentData() || getChunksFillRate() >= targetFillRate) {
@@ -44,14 +45,13 @@ abstract class TimelessStore extends RandomAccessStore {
     }
 
     /**
-     * Moves chunks from the end of the file to free places before. Where they were stays as it is
-     * until it is durable where they are. One round, so that no clock says how far it comes.
-     */
+ * Moves chunks from the end of the file to earlier free space. The old space is kept until the move is durable. Runs one round, so that no clock decides its progress.
+ */
     @Override
     protected void compactStore(int targetFillRate, long millis, int write, MVStore store) {
         setRetentionTime(WHATEVER_AGE);
         if (store.hasUnsavedChanges()) {
-            throw new IllegalStateException("there are changes that nobody has committed");
+            throw new IllegalStateException("there are uncommitted changes");
         }
         if (compact(targetFillRate, write)) {
             commit();
@@ -115,7 +115,9 @@ abstract class TimelessStore extends RandomAccessStore {
         super.initializeStoreHeader(NO_TIME);
     }
 
-    /** So late for a file without a time that none has gone by since. */
+    /**
+ * For a file without a timestamp, a time so late that none has elapsed since.
+ */
     @Override
     public long getCreationTime() {
         var created = super.getCreationTime();
@@ -124,16 +126,16 @@ abstract class TimelessStore extends RandomAccessStore {
 
     @Override
     public void open(String name, boolean readOnly, char[] encryptionKey) {
-        throw new UnsupportedOperationException("open from the start");
+        throw new UnsupportedOperationException("the file is already open");
     }
 
     @Override
     public RandomAccessStore open(String name, boolean readOnly) {
-        throw new UnsupportedOperationException("one file, opened once");
+        throw new UnsupportedOperationException("the file cannot be reopened");
     }
 
     @Override
     public void backup(ZipOutputStream out) {
-        throw new UnsupportedOperationException("images are the backup");
+        throw new UnsupportedOperationException("use a snapshot for backups");
     }
 }

@@ -1,4 +1,6 @@
-/** What the storage does with files: a small port, and MVStore on top of it. */
+/**
+ * The storage's file layer: a small file interface, and an MVStore file store on top of it.
+ */
 @NullMarked
 package turtlelab.node.storage.files;
 

@@ -11,8 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * A way to a node's port, that can be shut: then the node hears nothing that comes by it. Or
- * narrow: then all together hear so many bytes a second.
+ * A TCP proxy for a node's port. It can block all traffic to the node, or limit all connections together to a number of bytes per second.
  */
 final class Gate implements AutoCloseable {
     private static final int PORT = 2380;
@@ -33,10 +32,12 @@ final class Gate implements AutoCloseable {
         this.target = target;
     }
 
-    /** Open, from the peer port of one address to that of another. */
+    /**
+ * Starts an unrestricted proxy from the peer port of one address to that of another.
+ */
     static Gate at(String host, String target) throws IOException {
         var door = new ServerSocket();
-        door.setReceiveBufferSize(2 * PIECE); // What is narrow takes nothing in advance.
+        door.setReceiveBufferSize(2 * PIECE); // A throttled link must not buffer much in advance.
         door.bind(new InetSocketAddress(host, PORT), BACKLOG);
         var gate = new Gate(door, target);
         Thread.ofVirtual().name("gate").start(gate::admit);
@@ -58,7 +59,9 @@ final class Gate implements AutoCloseable {
         open(0);
     }
 
-    /** Opens it for so many bytes a second, or any number, and counts from then on. */
+    /**
+ * Unblocks it with this rate limit, or without one, and resets the counters.
+ */
     void open(int bytesPerSecond) {
         nanosPerByte = bytesPerSecond == 0 ? 0 : NANOS / bytesPerSecond;
         carried.set(0);
@@ -80,7 +83,7 @@ final class Gate implements AutoCloseable {
             try {
                 lead(door.accept());
             } catch (IOException _) {
-                // It is closed, or the node behind it does not listen: the next one may succeed.
+                // It is closed, or the node is not listening; the next connection may succeed.
             }
         }
     }
@@ -112,14 +115,16 @@ final class Gate implements AutoCloseable {
                 squeeze(read);
                 to.getOutputStream().write(piece, 0, read);
             }
-        } catch (IOException _) { // one of both has gone
+        } catch (IOException _) { // one side has closed
             return;
         } finally {
             through.remove(from);
         }
     }
 
-    /** One at a time, each for as long as its bytes take. */
+    /**
+ * Delays one chunk at a time, for as long as its bytes take at the rate limit.
+ */
     private synchronized void squeeze(int bytes) {
         carried.addAndGet(bytes);
         long until = System.nanoTime() + (long) (bytes * nanosPerByte);
@@ -132,7 +137,7 @@ final class Gate implements AutoCloseable {
         try (from;
                 to) {
             from.getInputStream().transferTo(to.getOutputStream());
-        } catch (IOException _) { // one of both has gone
+        } catch (IOException _) { // one side has closed
             return;
         } finally {
             through.remove(from);

@@ -29,7 +29,7 @@ import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.Operation;
 
 /**
- * Clients watch at a member that hears nothing of the others for so long that it needs an image.
+ * Tests watches on a member that is partitioned for so long that it needs a snapshot.
  */
 final class ImageClusterTest {
     private static final int PUTS = 200;
@@ -77,8 +77,7 @@ final class ImageClusterTest {
         var nodes = start(gate);
         var follower = nodes.getLast().node().replica();
         gate.shut();
-        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later
-        // A follower that still counts as active is offered an early image, and needs a second.
+        eventually(() -> !follower.status().hasLeader()); // or it may miss it a moment later. A follower that still counts as active is offered an early snapshot, and needs a second.
         eventually(() -> !leader(nodes).status().progress().get(follower.self()).recentlyActive());
         put(nodes, PUTS, 5_000);
         var last = nodes.getFirst().node().replica().status().commitIndex();
@@ -144,7 +143,9 @@ final class ImageClusterTest {
                 .orElseThrow();
     }
 
-    /** The third is behind the gate, and does not lead. */
+    /**
+ * The third node is behind the proxy, and is not the leader.
+ */
     private List<TestNode> start(Gate gate) throws Exception {
         var nodes = new ArrayList<TestNode>();
         for (int number = 1; number <= 3; number++) {

@@ -66,9 +66,8 @@ final class LeadersUnderFireTest {
     }
 
     /**
-     * A key's version counts its puts: whoever was told as many revisions, each above the one
-     * before, was told every one of them once and in order.
-     */
+ * A key's version counts its puts: a watch that received that many increasing revisions has received each of them once and in order.
+ */
     @Test
     void aThousandWatchesAreToldEverythingOnceAndInOrderWhileLeadersAreKilled() throws Exception {
         var reader = client();
@@ -97,14 +96,16 @@ final class LeadersUnderFireTest {
         assertIsThereUntil(paused + LATE_FOR_THE_OLD_LEADER.toNanos(), other);
         cluster.process(old).goOn();
 
-        // Nobody else leads before the pause: from then on the lease has its whole time at least.
+        // No other node leads before the pause, so from then on the lease has at least its full TTL.
         assertIsThereUntil(paused + TTL.toNanos(), other);
         eventually(() -> !other.v3("/kv/range", LEASED).contains("\"kvs\""));
         assertThat(other.v3("/lease/timetolive", "{\"ID\":7}")).contains("\"TTL\":\"-1\"");
         assertThat(cluster.nodes().get(old).v3("/kv/range", LEASED)).doesNotContain("\"kvs\"");
     }
 
-    /** What is answered before the moment has to show the key; without a leader there is none. */
+    /**
+ * Every response before this time must contain the key; without a leader there is none.
+ */
     private static void assertIsThereUntil(long moment, TestNode node) throws Exception {
         while (System.nanoTime() - moment < 0) {
             var answer = node.v3("/kv/range", LEASED);
@@ -150,7 +151,9 @@ final class LeadersUnderFireTest {
         cluster.restart(leader);
     }
 
-    /** Until it is acknowledged; who does not know repeats it, so it may be done twice. */
+    /**
+ * Retries until acknowledged, so a put with an unknown outcome may be applied twice.
+ */
     private static void put(String key, String value) throws Exception {
         var json = "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(base64(key), base64(value));
         eventually(
@@ -165,10 +168,8 @@ final class LeadersUnderFireTest {
     }
 
     /**
-     * Every watch has been told every event of its key once and in order. Before the first kill and
-     * between two, too: a jetcd that is cut off after the answer that a watch is created, and
-     * before it has caught up, goes on at that answer's revision, behind what it has missed.
-     */
+ * Waits until every watch has received every event of its key once and in order. Also needed before each kill: if jetcd is disconnected after the watch-created response but before it has caught up, it resumes at that response's revision and skips what it missed.
+ */
     private static void awaitAllHeard(Client reader, List<Heard> heard) throws Exception {
         var pairs = new ArrayList<KeyValue>();
         for (int key = 0; key < KEYS; key++) {
@@ -207,7 +208,9 @@ final class LeadersUnderFireTest {
         return Base64.getEncoder().encodeToString(text.getBytes(UTF_8));
     }
 
-    /** What one watch was told. */
+    /**
+ * A record of the events that one watch received.
+ */
     private static final class Heard implements Watch.Listener {
         private final String key;
         private final Queue<Long> revisions = new ConcurrentLinkedQueue<>();
@@ -222,7 +225,9 @@ final class LeadersUnderFireTest {
                     .forEach(event -> revisions.add(event.getKeyValue().getModRevision()));
         }
 
-        /** The library tells every broken stream, and then goes on by itself. */
+        /**
+ * jetcd reports every broken stream, and then reconnects by itself.
+ */
         @Override
         public void onError(Throwable failure) {}
 

@@ -14,7 +14,9 @@ import java.util.stream.Collectors;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 
-/** A cluster of {@code turtled} processes, to be killed and paused as real ones are. */
+/**
+ * A cluster of {@code turtled} processes that tests can kill and pause.
+ */
 final class ProcessCluster implements AutoCloseable {
     private final Path directory;
     private final List<TestNode> nodes = new ArrayList<>();
@@ -46,7 +48,9 @@ final class ProcessCluster implements AutoCloseable {
         return processes.keySet().stream().map(nodes::get).toList();
     }
 
-    /** The place of the leader in the list of nodes, once there is one. */
+    /**
+ * The index of the leader in the list of nodes, once there is one.
+ */
     int leader() {
         var leader = new AtomicInteger();
         eventually(
@@ -63,7 +67,9 @@ final class ProcessCluster implements AutoCloseable {
         return leader.get();
     }
 
-    /** Not as far as anybody knows, while it has so much to do that it does not answer. */
+    /**
+ * False also while the node is too busy to respond.
+ */
     private static boolean leads(TestNode node) throws Exception {
         try {
             var status = node.v3("/maintenance/status", "{}");

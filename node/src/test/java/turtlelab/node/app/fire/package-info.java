@@ -1,4 +1,6 @@
-/** Whole clusters whose members are killed, paused, or cut off from the others. */
+/**
+ * Robustness tests of full clusters whose members are killed, paused or partitioned.
+ */
 @NullMarked
 package turtlelab.node.app.fire;
 

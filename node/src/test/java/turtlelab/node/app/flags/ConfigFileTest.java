@@ -85,7 +85,7 @@ final class ConfigFileTest {
                     initial-cluster-state: old   | write new or existing
                     listen-peer-urls: a          | URL scheme must be
                     data-dir: [a, b]             | one value, not a list
-                    data-dir: {a: b}             | behind the colon
+                    data-dir: {a: b}             | after the colon
                     peer-cert-file: c            | cert-file, indented below peer-transport-security
                     peer-transport-security: c   | write its keys below it
                     data-dir: "open              | is not closed

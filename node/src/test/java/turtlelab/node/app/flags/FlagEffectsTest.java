@@ -45,7 +45,9 @@ final class FlagEffectsTest {
         }
     }
 
-    /** Every client of HTTP/2 lets further calls wait by itself then. */
+    /**
+ * Every HTTP/2 client then queues further calls by itself.
+ */
     @Test
     void aClientIsToldHowManyStreamsItMayOpen() throws Exception {
         try (var node = start(3, "--max-concurrent-streams=3");

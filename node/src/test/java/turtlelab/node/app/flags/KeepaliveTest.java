@@ -15,8 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.oracle.WholeNode;
 
 /**
- * gRPC keepalive by its flags. A client that speaks bare HTTP/2, so that it can ping, and be
- * silent, as no library would.
+ * Tests the gRPC keepalive flags with a raw HTTP/2 client, which can ping or stay silent as no library would.
  */
 class KeepaliveTest {
     private static final int SETTINGS = 4;
@@ -44,7 +43,9 @@ class KeepaliveTest {
             socket.getOutputStream().write(frame.array());
         }
 
-        /** The content of the next frame of a type; every other one is passed over. */
+        /**
+ * The payload of the next frame of this type; other frames are skipped.
+ */
         byte[] next(int type, boolean isAnswer) throws IOException {
             var in = new DataInputStream(socket.getInputStream());
             while (true) {
@@ -58,7 +59,9 @@ class KeepaliveTest {
             }
         }
 
-        /** Whether the connection ends, whatever is still said before. */
+        /**
+ * Whether the connection closes, ignoring any frames before that.
+ */
         boolean ends() throws IOException {
             try {
                 socket.getInputStream().readAllBytes();
@@ -103,7 +106,7 @@ class KeepaliveTest {
                 client.send(PING, 0, new byte[8]);
                 assertThat(client.next(PING, true)).hasSize(8);
             }
-            client.send(PING, ACK, client.next(PING, false)); // gRPC asks every 10 s, not oftener
+            client.send(PING, ACK, client.next(PING, false)); // gRPC pings at most every 10 s
             assertThat(client.next(PING, false)).as("who has answered is asked again").hasSize(8);
             assertThat(client.ends()).isTrue();
         }

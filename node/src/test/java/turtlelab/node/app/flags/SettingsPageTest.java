@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.house.Repository;
 
-/** The manual lists the flags that there are, as the program's own help does. */
+/**
+ * Tests that the manual lists the same flags as the program's help.
+ */
 class SettingsPageTest {
 
     private static final Path PAGE = Path.of("docs/settings.md");

@@ -102,7 +102,7 @@ final class SettingsTest {
                 .hasMessage("cannot read %s: it is a folder", directory);
         var old = Files.write(directory.resolve("old.conf"), new byte[] {'A', '=', (byte) 0xEB});
         assertThatThrownBy(() -> settings(List.of("--env-file=" + old), Map.of()))
-                .hasMessageStartingWith(old + ":1: its letters are in an unknown encoding");
+                .hasMessageStartingWith(old + ":1: its characters are in an unknown encoding");
     }
 
     @Test

@@ -102,7 +102,7 @@ class AutoFlagsTest {
             delimiter = '|',
             value = {
                 "--ideal-cluster-size=0|0 members would end the cluster",
-                "--ideal-cluster-size=many|\"many\" is no number of members",
+                "--ideal-cluster-size=many|\"many\" is not a number of members",
                 "--ideal-cluster-size=65539|65539 members are not possible",
                 "--hostname=_seed|cannot be used",
                 "--hostname=a/b|cannot be used",
@@ -110,13 +110,11 @@ class AutoFlagsTest {
                 "--no-server|--no-server needs --seeds",
                 "--min-size=0 --auto|--min-size: use 1 to 65535",
                 "--auto-lease=1s --auto|--auto-lease: use 2s or more",
-                "--auto --initial-cluster=a=http://b:1|does not go with automatic clustering",
-                "--auto --wal-dir=/x|does not go with automatic clustering",
+                "--auto --initial-cluster=a=http://b:1|cannot be combined with automatic clustering",
+                "--auto --wal-dir=/x|cannot be combined with automatic clustering",
                 "--seeds=ftp://x:1|--seeds: ",
-                "--seeds=https://x:1|--seeds https://x:1: joining by itself works over http://"
-                        + " only",
-                "--server-urls=https://127.0.0.1:1|--server-urls https://127.0.0.1:1: joining by"
-                        + " itself works over http:// only",
+                "--seeds=https://x:1|--seeds https://x:1: automatic joining works over http:// only",
+                "--server-urls=https://127.0.0.1:1|--server-urls https://127.0.0.1:1: automatic joining works over http:// only",
                 "--client-urls=127.0.0.1:5 --server-urls=127.0.0.1:5|both have http://127.0.0.1:5"
             })
     void whatMakesNoSenseIsRefusedWithTheCure(String words, String refusal) {

@@ -27,17 +27,20 @@ import turtlelab.join.cluster.Member;
 import turtlelab.node.app.TurtledProcess;
 
 /**
- * Hosts that make a cluster of themselves: real nodes, real leases, short waits. The longest tests
- * begin first.
+ * Tests hosts that form a cluster automatically, with real nodes and leases and short timeouts. The longest tests start first.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class AutomaticClusterTest {
     private static final Path ETCDCTL = Path.of("/usr/bin/etcdctl");
 
-    /** Of a host that is to be killed: the others notice sooner. */
+    /**
+ * For a host that will be killed, so that the others notice sooner.
+ */
     private static final String SHORT_LEASE = "--auto-lease=3s";
 
-    /** Of those that notice it. */
+    /**
+ * For the hosts that detect the failure.
+ */
     private static final String DEAD_SOON = "--dead-after=2s";
 
     @TempDir Path folder;
@@ -64,9 +67,9 @@ class AutomaticClusterTest {
             stage.becomes("h1", "h2", "h3");
             eventually("all offer still", () -> look.board().volunteers().size() == 5);
             stage.size("5");
-            stage.becomes("h1", "h2", "h3", "h4", "h5"); // on the ports and folders of before
+            stage.becomes("h1", "h2", "h3", "h4", "h5"); // on the same ports and folders
 
-            stage.leave(1); // the first one first: it leads, so it hands over
+            stage.leave(1); // the first host first: it is the leader, so it transfers leadership
             stage.becomes("h2", "h3", "h4", "h5");
             stage.leave(5); // and the last one
             stage.becomes("h2", "h3", "h4");
@@ -74,7 +77,9 @@ class AutomaticClusterTest {
         }
     }
 
-    /** G11, G18: as the post's users type it; nonsense is complained about and changes nothing. */
+    /**
+ * G11, G18: as the post's users type it; an invalid size is reported and changes nothing.
+ */
     @Test
     @Execution(CONCURRENT)
     void theSizeIsPutByTheRealEtcdctl() throws Exception {
@@ -163,7 +168,7 @@ class AutomaticClusterTest {
         try (var stage = new HostStage(folder, 143)) {
             stage.host(1, "--ideal-cluster-size=2");
             stage.becomes("h1");
-            var intruder = stage.intruder(1); // founds on the same ports
+            var intruder = stage.intruder(1); // bootstraps on the same ports
             eventually("h1 offers", () -> stage.look().offers("h1"));
             var other = stage.host(9, stage.seeds(), "--hostname=h1");
             assertThat(other.end().get(20, TimeUnit.SECONDS).orElseThrow())
@@ -182,7 +187,9 @@ class AutomaticClusterTest {
         }
     }
 
-    /** Others would look for it on their own machines. */
+    /**
+ * Remote members would connect to their own machines.
+ */
     @Test
     @Execution(CONCURRENT)
     void aLoopbackAddressIsNotToldToMembersElsewhere() throws Exception {
@@ -209,26 +216,36 @@ class AutomaticClusterTest {
             var host = stage.host(1, "--seeds=127.8.144.9:2379");
             assertThat(host.end().get(20, TimeUnit.SECONDS).orElseThrow())
                     .hasMessageContaining(
-                            "http://127.8.144.1:2380 would be told to members elsewhere")
-                    .hasMessageContaining("give --server-urls an address of the network");
+                            "cannot advertise loopback URL http://127.8.144.1:2380")
+                    .hasMessageContaining("set --server-urls to a routable address");
         } finally {
             far.stop(0);
         }
     }
 
-    /** How far a newcomer has come. */
+    /**
+ * The phase that a joining host has reached.
+ */
     enum Phase {
         /** It is a learner, and its server has not started. */
         NOMINATED,
-        /** Its server runs, and it has no vote. */
+        /**
+ * Its server runs as a learner.
+ */
         JOINING,
-        /** It has just got its vote. */
+        /**
+ * It has just been promoted.
+ */
         PROMOTED,
-        /** It had its vote, and has just been let go. */
+        /**
+ * It was a voter, and has just been removed.
+ */
         LET_GO
     }
 
-    /** SIGKILL for newcomers, each further on its way; the last one was a follower already. */
+    /**
+ * SIGKILL for joining hosts, each in a later phase; the last one was already a follower.
+ */
     @Test
     @Order(3)
     @Execution(CONCURRENT)
@@ -258,7 +275,7 @@ class AutomaticClusterTest {
                     eventually("promoted", () -> look.voters().contains(name));
                 }
                 victim.kill();
-                look.keys().put("killed", name, 0); // the cluster decides all the time
+                look.keys().put("killed", name, 0); // the cluster keeps committing throughout
                 look.keys().delete(AutoKeys.PAUSED);
                 stage.becomes("h1", "h2");
                 eventually("left alone", () -> look.board().marks().penalised().contains(name));
@@ -269,16 +286,17 @@ class AutomaticClusterTest {
         }
     }
 
-    /** The last has all the others behind it. */
+    /**
+ * The last phase includes all earlier ones.
+ */
     static List<Phase> phases() {
         var all = List.of(Phase.values());
         return all.subList(all.size() - Thorough.times(1, all.size()), all.size());
     }
 
     /**
-     * SIGKILL for the leading host: the next one carries on or takes back what it had begun. It
-     * comes back without seeds, and must find its cluster instead of founding another.
-     */
+ * SIGKILL for the leader's host: the next leader completes or rolls back its change. It restarts without seeds, and must find its cluster instead of bootstrapping another.
+ */
     @ParameterizedTest
     @MethodSource("phases")
     @Order(1)
@@ -313,7 +331,9 @@ class AutomaticClusterTest {
         }
     }
 
-    /** Makes the leader take in the fourth host, as far as the phase goes. */
+    /**
+ * Makes the leader add the fourth host, up to this phase.
+ */
     private static void advance(HostStage stage, Gate gate, Phase phase) throws Exception {
         var look = stage.look();
         gate.shut();
@@ -335,7 +355,9 @@ class AutomaticClusterTest {
         }
     }
 
-    /** As when the power fails: SIGKILL for all of them, and each goes on with its data. */
+    /**
+ * Like a power failure: SIGKILL for all hosts, and each restarts from its data.
+ */
     @Test
     @Execution(CONCURRENT)
     void allThatAreKilledAtOnceComeBackWithTheirData() throws Exception {
@@ -366,7 +388,9 @@ class AutomaticClusterTest {
         }
     }
 
-    /** At once and without a word, then one after the other in good order. */
+    /**
+ * First all at once without deregistering, then gracefully one by one.
+ */
     @Test
     @Execution(CONCURRENT)
     void aWholeClusterThatHasStoppedComesBackWithItsData() throws Exception {
@@ -382,7 +406,7 @@ class AutomaticClusterTest {
             eventually("red", () -> look.keys().get("colour").isPresent());
             assertThat(look.members()).isEqualTo(before);
             eventually("four offer", () -> look.board().volunteers().size() == 4);
-            stage.leaveAll(); // each is let go, and the last one keeps what all had
+            stage.leaveAll(); // each is removed, and the last one keeps all the data
 
             start(stage);
             eventually("three members", () -> look.voters().size() == 3);

@@ -24,7 +24,7 @@ final class DepartureTest {
             stage.becomes("h1", "h2");
             patient.interrupt();
             assertThat(patient.exitWithin(20)).isZero();
-            assertThat(patient.output()).contains("told once more it hurries", "in good order");
+            assertThat(patient.output()).contains("a second signal skips", "stopped gracefully");
             assertThat(look.voters()).containsExactly("h1");
 
             var hasty = stage.process(2, LEASE);
@@ -34,19 +34,19 @@ final class DepartureTest {
             eventually("h2 waits", () -> !look.offers("h2"));
             hasty.interrupt();
             assertThat(hasty.exitWithin(20)).isZero();
-            assertThat(hasty.output()).contains("without waiting to be let go", "left in a hurry");
+            assertThat(hasty.output()).contains("without waiting for member removal", "stopped without member removal");
             assertThat(look.voters()).containsExactly("h1", "h2");
 
             var stuck = stage.process(2, LEASE);
             eventually("h2 offers", () -> look.offers("h2"));
-            stage.abandonAll(); // so there is no quorum to be told anything
-            for (var word : new String[] {"leaving; told once more", "in a hurry"}) {
+            stage.abandonAll(); // so there is no quorum to deregister with
+            for (var word : new String[] {"leaving the cluster;", "second signal: stopping"}) {
                 stuck.interrupt();
                 eventually(word, () -> stuck.output().contains(word));
             }
             stuck.interrupt();
             assertThat(stuck.exitWithin(20)).isEqualTo(1);
-            assertThat(stuck.output()).contains("told three times: ending at once");
+            assertThat(stuck.output()).contains("third signal: exiting at once");
         }
     }
 }

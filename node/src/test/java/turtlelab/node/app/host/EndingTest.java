@@ -19,7 +19,9 @@ final class EndingTest {
         assertThat(ending.reason()).isNotDone();
     }
 
-    /** A node on a full disk once left without a word: the process was gone before its message. */
+    /**
+ * Regression: a node on a full disk exited before its message was logged.
+ */
     @Test
     void theReasonIsToldBeforeAnybodyActsOnIt() {
         var cause = new Cause("a bug");
@@ -28,7 +30,9 @@ final class EndingTest {
         assertThat(toldInTime).isCompletedWithValue(true);
     }
 
-    /** One line for a person; where it happened in the program helps nobody there. */
+    /**
+ * One line for the operator; a stack trace would not help.
+ */
     @Test
     void aFullDiskIsToldWithoutATrace() {
         var cause = new Cause("No space left on device");
@@ -44,7 +48,9 @@ final class EndingTest {
         assertThat(ending.reason()).isCompletedWithValue(Ending.Reason.REMOVED);
     }
 
-    /** Notes that it is printed, which is what a log does with it. */
+    /**
+ * An exception that records being printed, which is what the logger does with it.
+ */
     private static final class Cause extends IOException {
         private final AtomicBoolean told = new AtomicBoolean();
 

@@ -4,7 +4,9 @@ import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import turtlelab.node.app.auto.Servers;
 
-/** Between a host and its servers: none starts while it is shut. */
+/**
+ * A barrier between a host and its launcher: no server starts while it is closed.
+ */
 final class Gate {
     private volatile CountDownLatch latch = new CountDownLatch(0);
 

@@ -36,7 +36,9 @@ final class HostStage implements AutoCloseable {
         return host(number, servers -> servers, more);
     }
 
-    /** Likewise, with something between the host and its servers. */
+    /**
+ * Likewise, with a wrapper around the host's launcher.
+ */
     TestHost host(int number, UnaryOperator<Servers> between, String... more) throws Exception {
         var words = new ArrayList<>(TestHost.words(folder, network, number));
         words.addAll(List.of(more));
@@ -45,7 +47,9 @@ final class HostStage implements AutoCloseable {
         return host;
     }
 
-    /** Starts {@code hN} as a process, to be killed as real ones are. */
+    /**
+ * Starts {@code hN} as a process, so that it can be killed.
+ */
     TurtledProcess process(int number, String... more) throws IOException {
         var words = new ArrayList<>(TestHost.words(folder, network, number));
         words.addAll(List.of(more));
@@ -73,7 +77,9 @@ final class HostStage implements AutoCloseable {
         return "http://" + TestHost.address(network, number) + ":2379";
     }
 
-    /** The cluster behind all hosts, those in this JVM first. */
+    /**
+ * A client for the cluster through all hosts, those in this JVM first.
+ */
     Look look() {
         var clients = new ArrayList<>(hosts.keySet().stream().map(this::client).toList());
         for (int number = 1; number <= 5; number++) {
@@ -88,13 +94,17 @@ final class HostStage implements AutoCloseable {
         look().keys().put(AutoKeys.SIZE_2016, text, 0);
     }
 
-    /** Waits until these are the members with a vote, and nobody is on the way to one. */
+    /**
+ * Waits until these are the voters and there are no learners.
+ */
     void becomes(String... names) throws Exception {
         var look = look();
         eventually("members " + List.of(names), () -> look.consistsOf(List.of(names)));
     }
 
-    /** Ends a host in good order, and forgets it. */
+    /**
+ * Stops a host gracefully, and forgets it.
+ */
     void leave(int number) throws Exception {
         var host = hosts.remove(number);
         if (host != null) {
@@ -102,12 +112,16 @@ final class HostStage implements AutoCloseable {
         }
     }
 
-    /** Ends all hosts of this JVM in good order, at the same time. */
+    /**
+ * Stops all hosts of this JVM gracefully, at the same time.
+ */
     void leaveAll() throws InterruptedException {
         endAll(TestHost::close);
     }
 
-    /** Ends all hosts of this JVM without a word to the cluster, at the same time. */
+    /**
+ * Stops all hosts of this JVM without deregistering, at the same time.
+ */
     void abandonAll() throws InterruptedException {
         endAll(TestHost::abandon);
     }

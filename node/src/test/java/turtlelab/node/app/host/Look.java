@@ -13,7 +13,9 @@ import turtlelab.join.cluster.ClusterRefused;
 import turtlelab.join.cluster.KeySpace;
 import turtlelab.join.cluster.Member;
 
-/** An automatic cluster as whoever answers behind some client URLs shows it. */
+/**
+ * A test client that reads an automatic cluster's state from any of several client URLs.
+ */
 record Look(List<String> clients) {
     private static final Duration ANSWER = Duration.ofSeconds(2);
 
@@ -29,17 +31,23 @@ record Look(List<String> clients) {
         return cluster().members();
     }
 
-    /** The members that have a vote, by name. */
+    /**
+ * The names of the voters.
+ */
     List<String> voters() throws IOException, ClusterRefused {
         return named(it -> !it.learner() && it.started());
     }
 
-    /** The members on their way to a vote; one that has not started has an empty name. */
+    /**
+ * The names of the learners; one that has not started has an empty name.
+ */
     List<String> learners() throws IOException, ClusterRefused {
         return named(Member::learner);
     }
 
-    /** Whether these have a vote, and nobody is on the way to one. */
+    /**
+ * Whether these are the voters and there are no learners.
+ */
     boolean consistsOf(List<String> names) throws IOException, ClusterRefused {
         var members = members();
         return members.stream().noneMatch(Member::learner)

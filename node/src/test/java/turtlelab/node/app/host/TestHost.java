@@ -32,7 +32,9 @@ final class TestHost implements AutoCloseable {
         return "127.8." + network + "." + number;
     }
 
-    /** How host {@code hN} is started. */
+    /**
+ * The arguments for host {@code hN}.
+ */
     static List<String> words(Path folder, int network, int number) {
         var address = address(network, number);
         return List.of(
@@ -47,7 +49,9 @@ final class TestHost implements AutoCloseable {
                 "--auto-start=30s");
     }
 
-    /** Starts a host, with something between it and its servers. */
+    /**
+ * Starts a host, with a wrapper around its launcher.
+ */
     static TestHost start(List<String> words, UnaryOperator<Servers> between) throws Exception {
         var config = NodeConfig.of(Settings.of(FlagParser.parse(words).values(), Map.of()));
         var servers = between.apply(new NodeServers(config, Time.SYSTEM));
@@ -65,15 +69,16 @@ final class TestHost implements AutoCloseable {
         }
     }
 
-    /** How it ended: empty in good order. */
+    /**
+ * Its failure; empty after a graceful stop.
+ */
     CompletableFuture<Optional<Exception>> end() {
         return end;
     }
 
     /**
-     * Ends it without a word to the cluster. An interrupt that comes while its server starts or
-     * stops may get lost in a library, so it is repeated.
-     */
+ * Stops it without deregistering. A library may swallow an interrupt while the server starts or stops, so the interrupt is repeated.
+ */
     void abandon() throws InterruptedException {
         for (int i = 0; i < INTERRUPTS; i++) {
             thread.interrupt();

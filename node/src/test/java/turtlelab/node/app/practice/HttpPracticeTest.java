@@ -8,7 +8,9 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HttpPracticeTest {
-    /** On a busy machine the node is asked before it listens. */
+    /**
+ * On a busy machine the first request is sent before the node listens.
+ */
     @Test
     void aNodeThatDoesNotListenYetIsNotHealthyYet() throws Exception {
         int port;

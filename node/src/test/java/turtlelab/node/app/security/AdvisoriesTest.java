@@ -32,7 +32,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.join.base.Http;
 import turtlelab.node.app.TestNode;
 
-/** Holes that etcd has had in its rights, and their kin. */
+/**
+ * Regression tests for etcd's past authorization vulnerabilities, and related cases.
+ */
 class AdvisoriesTest {
     private static Secured lab;
     private static TestNode node;
@@ -201,7 +203,7 @@ class AdvisoriesTest {
             nobody.does("auth/enable", "{}");
             assertThat(root.asks("kv/put", "{'key':<new>}")).contains(INVALID);
             nobody.as("root").does("kv/put", "{'key':<new>}");
-            assertThat(lines.readLine()).contains("authentication was turned on");
+            assertThat(lines.readLine()).contains("authentication was enabled");
         }
     }
 

@@ -36,7 +36,9 @@ import turtlelab.node.grpc.lease.LeaseListing;
 
 @DisplayName("CVE-2026-33413: every call with every right, through both doors")
 class EveryCallTest {
-    /** Progress is a call of the library's own, which etcd does not have. */
+    /**
+ * Progress is an RPC that only the library defines; etcd does not have it.
+ */
     private static final Map<String, MethodDescriptor<?, ?>> CALLS =
             Stream.concat(
                             Stream.of(

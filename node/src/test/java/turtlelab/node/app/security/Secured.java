@@ -9,7 +9,9 @@ import turtlelab.join.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
 
-/** Nodes that speak TLS on all ports, under one authority. Clients may speak plain text too. */
+/**
+ * A fixture of nodes with TLS on all ports, under one CA. Clients may also use plain text.
+ */
 final class Secured implements AutoCloseable {
     final TestAuthority authority;
     private final Path folder;

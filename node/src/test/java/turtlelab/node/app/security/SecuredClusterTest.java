@@ -35,7 +35,9 @@ import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 import turtlelab.node.app.flags.ConfigFailure;
 
-/** What takes several members, a start, or flags of its own. */
+/**
+ * Security tests that need several members, a fresh start, or their own flags.
+ */
 class SecuredClusterTest {
     @TempDir Path folder;
     private Secured lab;
@@ -52,7 +54,9 @@ class SecuredClusterTest {
         lab.close();
     }
 
-    /** Returns its identity. */
+    /**
+ * Returns its member ID.
+ */
     private String join(Visitor root, TestNode node, String others) throws Exception {
         var added = new AtomicReference<String>("");
         eventually(

@@ -38,7 +38,9 @@ import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
 
-/** Who gets through TLS, and what gets through it. */
+/**
+ * Tests which clients the TLS ports accept, and the traffic through them.
+ */
 class TlsPortsTest {
     private static final String SUITE = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
     @TempDir static Path folder;
@@ -205,7 +207,7 @@ class TlsPortsTest {
     void tenThousandWhoNeverEndTheirHandshakeAreSentAwayAndOthersServed() throws Exception {
         var waiting = new ArrayDeque<Socket>();
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
-        // All of them, unless this process may not have so many files. The node's are among them.
+        // All of them, unless the open-file limit is lower. The node's files count too.
         long atOnce = Math.max(1500, system.getMaxFileDescriptorCount() - 5000);
         try {
             for (int i = 0; i < 10_000; i++) {
@@ -237,7 +239,9 @@ class TlsPortsTest {
                 .array();
     }
 
-    /** Whether the node hangs up on so many of these. */
+    /**
+ * Whether the node closes the connection after this many of these frames.
+ */
     private static boolean isCutOff(int count, IntFunction<List<byte[]>> frames)
             throws IOException {
         try (var socket = connect(good.tls(), 2379)) {

@@ -22,7 +22,9 @@ import turtlelab.node.app.TestNode;
 import turtlelab.node.oracle.Etcdctl;
 import turtlelab.node.oracle.RealEtcd;
 
-/** Clients at Unix sockets, asked by the unmodified etcdctl and curl. */
+/**
+ * Tests Unix socket listeners with unmodified etcdctl and curl.
+ */
 final class UnixSocketsTest {
     private static final int NETWORK = 152;
 
@@ -116,7 +118,9 @@ final class UnixSocketsTest {
         return node;
     }
 
-    /** In the socket's folder: etcdctl takes the name of its file for the name of the host. */
+    /**
+ * Runs in the socket's folder: etcdctl uses its file name as the host name.
+ */
     private String etcdctl(TlsFiles files, String words) throws IOException {
         return run(
                 List.of(

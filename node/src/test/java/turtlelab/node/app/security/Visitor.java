@@ -31,8 +31,7 @@ import turtlelab.join.base.Json;
 import turtlelab.join.tls.Tls;
 
 /**
- * Somebody who asks a node. Requests are JSON with {@code '} for quotes and {@code <text>} for
- * bytes.
+ * A test client for a node. Requests are JSON with {@code '} for quotes and {@code <text>} for bytes.
  */
 record Visitor(String url, Tls tls, String token) {
     static final String DENIED = "etcdserver: permission denied";
@@ -82,7 +81,9 @@ record Visitor(String url, Tls tls, String token) {
         eventually(() -> gets("/health").contains("true"));
     }
 
-    /** Through the gateway: the first line of the answer. */
+    /**
+ * Sends through the gateway; returns the first line of the response.
+ */
     String asks(String path, String request) throws IOException {
         try (var lines = listens(path, request)) {
             return String.valueOf(lines.readLine());
@@ -123,9 +124,8 @@ record Visitor(String url, Tls tls, String token) {
     }
 
     /**
-     * By gRPC: the first answer, or the refusal. Each call also claims what only a certificate may
-     * say.
-     */
+ * Calls by gRPC; returns the first response or the error. Each call also forges the identity that only a certificate may provide.
+ */
     <Q, A> String calls(MethodDescriptor<Q, A> method, String request) throws IOException {
         var message = ((Message) method.parseRequest(InputStream.nullInputStream())).toBuilder();
         JsonFormat.parser().merge(json(request), message);
@@ -152,7 +152,9 @@ record Visitor(String url, Tls tls, String token) {
         }
     }
 
-    /** A user with a role of his name; permissions are {@code TYPE KEY [END]}. */
+    /**
+ * Adds a user with a role of the same name; permissions are {@code TYPE KEY [END]}.
+ */
     void adds(String user, String... permissions) throws IOException {
         does("auth/user/add", "{'name':'%s','password':'%s'}".formatted(user, password(user)));
         does("auth/role/add", "{'name':'%s'}".formatted(user));
@@ -166,7 +168,9 @@ record Visitor(String url, Tls tls, String token) {
         }
     }
 
-    /** Root, whose secret hangs on lease 7, and alice; authentication is on. Returns root. */
+    /**
+ * Adds root, whose secret is attached to lease 7, and alice, and enables auth. Returns root.
+ */
     Visitor setsUp() throws IOException {
         awaitHealth();
         adds("root");

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.TreeSet;
 import turtlelab.node.oracle.Etcdctl;
 
-/** All that a client can see of a cluster with the user root, asked by etcd's own etcdctl. */
+/**
+ * A dump of everything that root can see in a cluster, taken with etcd's own etcdctl.
+ */
 record Dump(Etcdctl etcdctl) {
     static final String ROOT = " --user root:pw";
 
@@ -23,7 +25,9 @@ record Dump(Etcdctl etcdctl) {
         return new JsonMapper().readTree(run("get none -w json")).at("/header/revision").asLong();
     }
 
-    /** Keys now and at the compaction, which is there and no earlier; leases; accounts. */
+    /**
+ * Dumps keys now and at the compacted revision, which it verifies, then leases and accounts.
+ */
     List<String> take(long compacted) throws Exception {
         var parts = new ArrayList<>(List.of("revision " + revision(), keys(0), keys(compacted)));
         assertThat(etcdctl.run("get none --rev " + (compacted - 1) + ROOT, ""))

@@ -11,7 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.snapshot.Saved;
 
-/** What an earlier build has written opens whole. */
+/**
+ * Tests that data written by an earlier build opens intact.
+ */
 class EarlierBuildTest {
     @TempDir private Path folder;
 

@@ -10,11 +10,15 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.node.app.TestNode;
 
-/** {@code turtled snapshot} as tests type it; it must succeed. */
+/**
+ * A helper that runs {@code turtled snapshot} and requires success.
+ */
 final class Restored {
     private Restored() {}
 
-    /** Makes the data dir of a node of this cluster. */
+    /**
+ * Restores the data dir for a node of this cluster.
+ */
     static void into(TestNode node, Path file, String cluster, String... more) {
         var words =
                 new ArrayList<>(

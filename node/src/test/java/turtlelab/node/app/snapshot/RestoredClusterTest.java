@@ -25,8 +25,7 @@ import turtlelab.node.discovery.DataDir;
 import turtlelab.node.member.Members;
 
 /**
- * What a snapshot brought is in no entry of the log, and yet every member that comes later has it;
- * also in clusters that were restored by older versions, whose logs begin with the founders.
+ * Tests that members that join later get the restored data, although it is in no log entry; also in clusters restored by older versions, whose logs begin with the bootstrap entries.
  */
 final class RestoredClusterTest {
     private static final String EVERYTHING =
@@ -76,7 +75,9 @@ final class RestoredClusterTest {
         assertEqual(List.of(last, add(last, 4, List.of(last))));
     }
 
-    /** A cluster made of a snapshot of another one, in which something was written since. */
+    /**
+ * A cluster restored from another one's snapshot, with some writes since.
+ */
     private List<TestNode> restored(boolean older, int size) throws Exception {
         var file = snapshot();
         var nodes = new ArrayList<TestNode>();
@@ -113,7 +114,9 @@ final class RestoredClusterTest {
         return file;
     }
 
-    /** Gives a restored member the log that it was once restored with. */
+    /**
+ * Gives a restored member the log that older versions wrote on restore.
+ */
     private static void beginWithFounders(TestNode node) throws Exception {
         try (var data = DataDir.open(node.directory())) {
             var folder = data.member().resolve("wal");

@@ -94,7 +94,7 @@ class SnapshotTest {
         var blindly =
                 run("restore", file().toString(), "--data-dir=" + target(), "--skip-hash-check");
         assertThat(blindly).isOne();
-        assertThat(text(err)).contains("it is not whole");
+        assertThat(text(err)).contains("it is truncated");
         assertThat(target()).as("whole or not at all").doesNotExist();
         assertThat(folder.toFile().list()).containsExactly("snapshot.db");
     }

@@ -21,13 +21,17 @@ import turtlelab.node.snapshot.Saved;
 
 /** Data go from turtled to the real etcd and back, with etcd's own etcdctl at each step. */
 class ToEtcdAndBackTest {
-    /** The full size is for a run by hand: {@code -Dtrip.keys=100000}. */
+    /**
+ * Run the full size manually: {@code -Dtrip.keys=100000}.
+ */
     private static final int KEYS = Integer.getInteger("trip.keys", Thorough.times(3000, 20_000));
 
     private static final int AT_ONCE = 100;
     private static final int LEASES = 20;
 
-    /** The keys are written at revisions up to here, and changed behind it. */
+    /**
+ * The keys are written up to this revision, and modified after it.
+ */
     private static final long FILLED = 1L + KEYS / AT_ONCE;
 
     private static final String CHEAP = "--bcrypt-cost=4";
@@ -131,7 +135,9 @@ class ToEtcdAndBackTest {
         }
     }
 
-    /** Every so manyth key; a sixth of them with one of the leases. */
+    /**
+ * Writes every n-th key; a sixth of them with one of the leases.
+ */
     private static void write(TestNode node, int step, String value) throws Exception {
         var put = "{\"request_put\":{\"key\":\"%s\",\"value\":\"%s\",\"lease\":%d}}";
         for (int from = 0; from < KEYS; from += step * AT_ONCE) {
@@ -144,7 +150,9 @@ class ToEtcdAndBackTest {
         }
     }
 
-    /** etcd rebuilds our pages, and compacts away its newest change; gives that revision. */
+    /**
+ * etcd rebuilds our pages, and compacts away its newest change; returns that revision.
+ */
     private static long workOn(Dump client) throws Exception {
         client.run("put k/new 1 --lease 1");
         client.run("role grant-permission reader write other");

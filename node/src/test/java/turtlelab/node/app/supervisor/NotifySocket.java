@@ -14,7 +14,9 @@ import java.lang.foreign.MemoryLayout;
 import java.lang.foreign.MemorySegment;
 import java.nio.file.Path;
 
-/** The end of the line that systemd holds: a bound Unix socket that takes datagrams. */
+/**
+ * A fake of systemd's notification socket: a bound Unix socket that receives datagrams.
+ */
 public final class NotifySocket implements AutoCloseable {
     private static final int LONGEST = 4096;
     private static final long SECONDS_TO_WAIT = 30;

@@ -52,7 +52,7 @@ final class SupervisorTest {
         for (var none : new String[] {"vsock:2:1234", "notify", "/" + "x".repeat(107), "/"}) {
             assertThatThrownBy(() -> UnixDatagram.send(none, "READY=1"))
                     .isInstanceOf(IOException.class)
-                    .hasMessage(none + " is no address of a Unix socket");
+                    .hasMessage(none + " is not a Unix socket address");
         }
     }
 }

@@ -6,8 +6,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.storage.Storage;
 
 /**
- * Changes a stopped node's data behind the back of every checksum. Also a program, for nodes that
- * are processes: {@code DamagedState DATA_DIR}.
+ * A tool that corrupts a stopped node's data without breaking any checksum. Also a program, for nodes that are processes: {@code DamagedState DATA_DIR}.
  */
 public final class DamagedState {
     private DamagedState() {}

@@ -19,7 +19,9 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.v2.V2Command;
 
-/** Sound members are never called wrong, whatever they go through meanwhile. */
+/**
+ * Tests that intact members are never reported as corrupt, whatever happens during the checks.
+ */
 final class DataWatchClusterTest {
     private static final String OFTEN = "--experimental-corrupt-check-time=20ms";
     private static final String SHORT_LOG = "--snapshot-count=50";

@@ -38,7 +38,9 @@ class DutyTest {
         assertThat(name.join()).isEqualTo("counting");
     }
 
-    /** A question to other members may be under way, with a deadline of its own. */
+    /**
+ * A request to other members may be in progress, with its own deadline.
+ */
     @Test
     void closingDoesNotWaitForATurnThatTakesLong() throws Exception {
         var answer = new CompletableFuture<Void>();

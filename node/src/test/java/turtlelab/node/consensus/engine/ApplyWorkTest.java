@@ -22,7 +22,7 @@ class ApplyWorkTest {
         var errand = new Task.Errand(() -> work.run(List.of(entry(1)), done::add));
         assertThatThrownBy(() -> work.run(List.of(errand), done::add))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("changed elsewhere");
+                .hasMessageContaining("changed concurrently");
         assertThat(machine.commands()).isEmpty();
     }
 

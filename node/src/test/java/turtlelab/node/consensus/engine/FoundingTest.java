@@ -22,7 +22,7 @@ import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
 /**
- * Several changes of members are written at once only here; a torn write may leave some of them.
+ * Tests torn writes in bootstrap and force-new-cluster, which alone write several changes at once.
  */
 class FoundingTest {
     private static final MemberId SELF = new MemberId(1);
@@ -85,7 +85,9 @@ class FoundingTest {
         return new Entry(index, 2, EntryKind.MEMBERSHIP, data);
     }
 
-    /** The first members, and more than is held in memory behind them. */
+    /**
+ * Writes the bootstrap entries, then more entries than are held in memory.
+ */
     private void write() throws IOException {
         try (var log = open()) {
             Bootstrap.write(log, founders);
@@ -102,7 +104,9 @@ class FoundingTest {
         }
     }
 
-    /** What is in force when everything known to be committed is applied. */
+    /**
+ * The membership once everything known to be committed is applied.
+ */
     private Membership membershipAfterAStart() throws IOException {
         var machine = new ListMachine();
         var work = new ApplyWork(machine, machine.recovered());

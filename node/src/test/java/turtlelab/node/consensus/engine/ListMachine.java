@@ -16,7 +16,9 @@ import turtlelab.node.consensus.SnapshotReader;
 import turtlelab.node.consensus.SnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
 
-/** A state that is the list of all commands, durable at once; its image is one command per line. */
+/**
+ * A state machine that lists all commands, durable at once; its snapshot is one command per line.
+ */
 public final class ListMachine implements StateMachine {
     private List<String> commands = new ArrayList<>();
     private AppliedState applied = AppliedState.NOTHING;
@@ -41,12 +43,16 @@ public final class ListMachine implements StateMachine {
         return true;
     }
 
-    /** Has something done in the middle of each command. */
+    /**
+ * Sets an action to run in the middle of each command.
+ */
     public void whileApplying(Consumer<String> action) {
         applying = action;
     }
 
-    /** How the engine left: null before it did. */
+    /**
+ * Whether the engine stopped cleanly; null while it runs.
+ */
     public @Nullable Boolean leftAtRest() {
         return leftAtRest;
     }

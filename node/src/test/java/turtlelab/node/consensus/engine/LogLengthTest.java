@@ -23,7 +23,9 @@ import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.consensus.raft.RaftLimits;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
-/** The log on disk is as long as its bytes allow, however few entries they are. */
+/**
+ * Tests that the log on disk is bounded in bytes, however few entries it has.
+ */
 class LogLengthTest {
     private static final MemberId SELF = new MemberId(1);
     private static final int SEGMENT = 64 << 10;
@@ -57,7 +59,9 @@ class LogLengthTest {
         assertThat(disk.files()).hasSizeLessThanOrEqualTo(RETAINED / SEGMENT + 3);
     }
 
-    /** A life of the cluster's only member. */
+    /**
+ * One run of the cluster's only member.
+ */
     private void write(int commands) throws IOException {
         try (var log = open()) {
             var member = new Member(log);
@@ -121,7 +125,9 @@ class LogLengthTest {
         }
     }
 
-    /** There is no other member. */
+    /**
+ * A transport that does nothing, since there is no other member.
+ */
     private static final class Nowhere implements Transport {
         @Override
         public void send(MemberId to, Message message) {}
@@ -130,7 +136,9 @@ class LogLengthTest {
         public void membershipChanged(Membership membership) {}
     }
 
-    /** Nothing may go wrong. */
+    /**
+ * A handler for a run in which nothing may fail.
+ */
     private static final class Nobody implements FatalHandler {
         @Override
         public void failed(String what, Throwable cause) {

@@ -10,7 +10,9 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.log.LogStore;
 
-/** A log that outlives an engine and can be told to break. */
+/**
+ * An in-memory log that outlives an engine and can be made to fail.
+ */
 public final class MemoryLog implements LogStore {
     private final List<Entry> entries = new ArrayList<>();
     private HardState hardState = HardState.INITIAL;

@@ -27,7 +27,9 @@ final class RecoveryTest {
         assertThat(start.applied().position().index()).isEqualTo(1);
     }
 
-    /** A restored state holds what is in no entry, and a log of old does not tell. */
+    /**
+ * Restored data is in no entry, and a log from an older version does not show that.
+ */
     @Test
     void whoeverLacksTheFirstEntryCannotBeGivenItByAMemberWithState() throws IOException {
         write(new HardState(2, MemberId.NONE, 3), 1, 1, 2, 2);

@@ -30,7 +30,9 @@ class ReplayTest {
     private final SimulatedDisk disk = new SimulatedDisk();
     private final Counting machine = new Counting();
 
-    /** The list machine, which also notes how much each of its batches held. */
+    /**
+ * A list machine that also records the size of each batch.
+ */
     private static final class Counting {
         private final ListMachine state = new ListMachine();
         private final List<Long> batches = new ArrayList<>();
@@ -104,7 +106,7 @@ class ReplayTest {
         try (var wal = open()) {
             assertThatThrownBy(() -> machine.catchUp(wal))
                     .isInstanceOf(IllegalStateException.class)
-                    .hasMessageContaining("state ends at entry 0, but the log begins behind 5");
+                    .hasMessageContaining("state ends at entry 0, but the log begins after 5");
         }
         assertThat(machine.state.commands()).isEmpty();
     }

@@ -12,8 +12,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Message;
 
 /**
- * A snapshot on a link that carries few bytes a tick, one behind the other, as all that the leader
- * says to the follower. A tick is 10 ms.
+ * Tests a snapshot over a low-bandwidth FIFO link that all of the leader's messages to the follower share. A tick is 10 ms.
  */
 final class SlowLinkTest {
     private static final MemberId LEADER = new MemberId(1);
@@ -30,7 +29,9 @@ final class SlowLinkTest {
     private long carried;
     private long latest;
 
-    /** Arrives in a tick, and was sent in another. */
+    /**
+ * A message with its send and arrival ticks.
+ */
     private record OnItsWay(Message message, long sent, double arrives) {}
 
     SlowLinkTest() {

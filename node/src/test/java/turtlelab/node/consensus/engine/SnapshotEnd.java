@@ -22,9 +22,7 @@ import turtlelab.node.consensus.raft.Input;
 import turtlelab.node.consensus.raft.RaftConfig;
 
 /**
- * One member's snapshots over ports made by hand: what it sends is noted, and the work of its other
- * threads waits until {@link #work} does it. All that comes in goes to the one place there is for
- * it, as to a file with a fixed name.
+ * One member's snapshot transfers over fake ports: sent messages are recorded, and background tasks wait until {@link #work} runs them. All incoming data goes to a single buffer, like a file with a fixed name.
  */
 final class SnapshotEnd implements StateMachine {
     final Deque<Message> sent = new ArrayDeque<>();
@@ -53,7 +51,9 @@ final class SnapshotEnd implements StateMachine {
         return installed;
     }
 
-    /** Whether something that comes in is kept beside the state. */
+    /**
+ * Whether incoming data is stored next to the state.
+ */
     boolean keepsSomething() {
         return incoming != null;
     }
@@ -62,7 +62,9 @@ final class SnapshotEnd implements StateMachine {
         full = now;
     }
 
-    /** Does all that waits, and what comes of it. */
+    /**
+ * Runs all queued tasks, and those that they cause.
+ */
     void work() {
         while (!snapshots.isEmpty() || !apply.isEmpty()) {
             var events = new ArrayList<Event>();

@@ -26,9 +26,8 @@ final class SnapshotSendingTest {
     private final SnapshotSending sending = sending();
 
     /**
-     * Both pieces were acknowledged; then the follower was restarted and has only the first,
-     * doubled.
-     */
+ * Both chunks were acknowledged; then the follower restarted and has only a duplicate of the first.
+ */
     @Test
     void aFollowerThatLostWhatItHadGetsAnotherSnapshot() {
         sending.answered(0);

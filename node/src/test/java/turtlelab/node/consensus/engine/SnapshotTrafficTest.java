@@ -11,7 +11,9 @@ import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.SnapshotMark;
 import turtlelab.node.consensus.raft.Input;
 
-/** A leader's and a follower's snapshots, with nothing but the test between them. */
+/**
+ * Tests snapshot transfers between a leader and a follower, with the test as the network.
+ */
 final class SnapshotTrafficTest {
     private static final MemberId LEADER = new MemberId(1);
     private static final MemberId FOLLOWER = new MemberId(2);
@@ -97,7 +99,9 @@ final class SnapshotTrafficTest {
         }
     }
 
-    /** Carries all there is to carry, at once. */
+    /**
+ * Delivers all pending messages at once.
+ */
     private void exchange() {
         while (!leader.sent.isEmpty() || !follower.sent.isEmpty()) {
             var fromLeader = leader.sent.poll();

@@ -73,7 +73,9 @@ class FileLogDirectoryTest {
         }
     }
 
-    /** A node that was just founded is to be ready soon; one that is written to has room. */
+    /**
+ * A small first segment speeds up bootstrap; later segments have the full size.
+ */
     @Test
     void onlyTheFirstSegmentIsSmall() throws IOException {
         var directory = temporary.resolve("member/wal");

@@ -18,8 +18,7 @@ import turtlelab.node.consensus.Entry;
 import turtlelab.node.consensus.EntryKind;
 
 /**
- * Logs that users have are opened whole for ever. The files were written by the first version:
- * three segments, a replaced suffix, a change of members, and a write that was torn at the end.
+ * Tests that existing WALs stay readable. The first version wrote the fixtures: three segments, a replaced suffix, a membership change and a torn write at the end.
  */
 class FirstFormTest {
     private static final List<String> FILES =

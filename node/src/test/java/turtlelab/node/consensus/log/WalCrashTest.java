@@ -16,7 +16,9 @@ import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.sim.disk.DiskFaults;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
-/** The power goes at any moment: what was synced is there, and nothing that was never written. */
+/**
+ * Tests power loss at every step: synced data survives, and nothing unwritten appears.
+ */
 class WalCrashTest {
     private int torn;
 
@@ -34,8 +36,8 @@ class WalCrashTest {
     }
 
     /**
-     * Lives through create, rotate, release, restart; true when the life ended before the crash.
-     */
+ * Runs create, rotate, release and restart; true if the run finished before the crash.
+ */
     private boolean survives(int crashAt, int seed) throws IOException {
         var disk = new SimulatedDisk();
         var model = new WalModel();
@@ -105,7 +107,7 @@ class WalCrashTest {
                     pen.randomStep(chance);
                 }
             } catch (PowerCut | IOException _) {
-                // the point of the test; what follows is the next life
+                // expected; the next iteration recovers
             }
             recover(disk, model, chance, "seed " + seed + " life " + life);
         }
@@ -135,7 +137,9 @@ class WalCrashTest {
         }
     }
 
-    /** Writes the same into log and model; what was begun may be found, what was synced must be. */
+    /**
+ * A writer to both the log and the model. Started writes may survive; synced ones must.
+ */
     private record Pen(Wal wal, WalModel model) {
         void append(@Nullable HardState hardState, List<Entry> entries) throws IOException {
             model.append(hardState, entries);
@@ -190,7 +194,9 @@ class WalCrashTest {
         }
     }
 
-    /** The moment after which nothing is done any more. */
+    /**
+ * A simulated power loss.
+ */
     private static final class PowerCut extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }

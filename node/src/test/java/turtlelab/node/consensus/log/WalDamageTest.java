@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.consensus.log.LogStore.Recovered;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
-/** A torn write is cut; everything else that is damaged is refused and left as it is. */
+/**
+ * Tests that a torn write is truncated, and that other damage is rejected and left unchanged.
+ */
 class WalDamageTest {
     private static final String FIRST = "0000000000000000-0000000000000001.wal";
 
@@ -91,7 +93,7 @@ class WalDamageTest {
             for (int mask : new int[] {0x01, 0x10, 0x80, 0xFF}) {
                 var flipped = whole.clone();
                 flipped[at] ^= (byte) mask;
-                // where a next record's mark would stand, a flipped bit is no torn write either
+                // a flipped bit at the next record's marker position is not a torn write either
                 if (at < end(whole) || at == end(whole) + Frame.HEADER - 1) {
                     assertRefused(flipped, "byte %d ^ %d".formatted(at, mask));
                 } else {

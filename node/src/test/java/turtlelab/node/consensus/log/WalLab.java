@@ -11,7 +11,9 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.log.LogStore.Recovered;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
-/** Words that the log's tests share. */
+/**
+ * Helpers shared by the WAL tests.
+ */
 final class WalLab {
     static final int SEGMENT = 2048;
 
@@ -45,14 +47,18 @@ final class WalLab {
         return new Wal(disk.open(), SEGMENT);
     }
 
-    /** What a fresh process finds. */
+    /**
+ * Returns what a restarted process recovers.
+ */
     static Recovered reopen(SimulatedDisk disk) throws IOException {
         try (var wal = open(disk)) {
             return wal.recovered();
         }
     }
 
-    /** All entries as a process finds them that holds few of them in memory. */
+    /**
+ * Recovers all entries while keeping few of them in memory.
+ */
     static List<Entry> readInParts(SimulatedDisk disk, int newestBytes) throws IOException {
         try (var wal = new Wal(disk.open(), SEGMENT, newestBytes, WalRules.STRICT)) {
             var entries = new ArrayList<Entry>();

@@ -11,7 +11,9 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.log.LogStore.Recovered;
 
-/** What a log may be found as after a crash: any state from the last synced one to the newest. */
+/**
+ * A model of the valid log states after a crash: any from the last synced one to the newest.
+ */
 final class WalModel {
     private final List<State> possible = new ArrayList<>();
     private long released;
@@ -55,7 +57,9 @@ final class WalModel {
         assertThat(readable).as(scene).contains(State.of(found).from(released));
     }
 
-    /** Goes on from what was found. */
+    /**
+ * Continues from the recovered state.
+ */
     void take(Recovered found) {
         possible.clear();
         possible.add(State.of(found));

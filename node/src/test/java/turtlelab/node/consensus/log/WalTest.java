@@ -58,7 +58,7 @@ class WalTest {
             wal.append(null, entries(1, 2, 1));
             assertThatThrownBy(() -> wal.append(null, entries(4, 4, 1)))
                     .isInstanceOf(IllegalArgumentException.class);
-            assertThatThrownBy(wal::sync).hasMessageContaining("since it failed");
+            assertThatThrownBy(wal::sync).hasMessageContaining("after an earlier failure");
         }
     }
 
@@ -133,10 +133,10 @@ class WalTest {
             disk.setFaults(failing("force"));
             assertThatThrownBy(wal::sync).hasMessageContaining("broken");
             disk.setFaults(DiskFaults.NONE);
-            assertThatThrownBy(wal::sync).hasMessageContaining("since it failed");
+            assertThatThrownBy(wal::sync).hasMessageContaining("after an earlier failure");
             assertThatThrownBy(() -> wal.append(null, entries(2, 2, 1)))
-                    .hasMessageContaining("since it failed");
-            assertThatThrownBy(() -> wal.release(1)).hasMessageContaining("since it failed");
+                    .hasMessageContaining("after an earlier failure");
+            assertThatThrownBy(() -> wal.release(1)).hasMessageContaining("after an earlier failure");
         }
     }
 
@@ -155,7 +155,9 @@ class WalTest {
         assertThat(reopen(disk)).isEqualTo(seen);
     }
 
-    /** A term is known by its entries even when the hard state behind them was lost. */
+    /**
+ * The term is recovered from the entries even if the hard state after them was lost.
+ */
     @Test
     void theTermIsNeverBelowTheLastEntrys() throws IOException {
         try (var wal = open(disk)) {

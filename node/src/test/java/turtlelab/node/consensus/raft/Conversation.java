@@ -17,7 +17,9 @@ import turtlelab.node.consensus.Role;
 import turtlelab.node.consensus.SnapshotMark;
 import turtlelab.node.consensus.engine.Bootstrap;
 
-/** A few cores and the network between them, driven by the verbs of a script. */
+/**
+ * A cluster of Raft cores on a fake network, driven by script commands.
+ */
 final class Conversation {
     private static final int ELECTION_TICKS = 10;
     private static final int MOST_DELIVERIES = 500;
@@ -30,7 +32,9 @@ final class Conversation {
     private int retained = 1000;
     private long lastId;
 
-    /** Does one line and says what happened. */
+    /**
+ * Runs one command and returns its output.
+ */
     List<String> run(String line) {
         said = new ArrayList<>();
         var words = Arrays.asList(line.trim().split("\\s+"));
@@ -112,14 +116,18 @@ final class Conversation {
         }
     }
 
-    /** An election as in election.script, without its words. */
+    /**
+ * Runs an election as in election.script, without output.
+ */
     private void elect(Participant node) {
         campaign(node);
         deliver(MOST_DELIVERIES);
         said.clear();
     }
 
-    /** The node hears that another has everything up to an index. */
+    /**
+ * Delivers a peer's acknowledgement of all entries up to an index.
+ */
     private void accepted(Participant node, MemberId from, int match) {
         long term = node.raft().status().term();
         node.step(new Input.Received(new Message.AppendAccepted(from, node.id(), term, match)));
@@ -167,7 +175,9 @@ final class Conversation {
         }
     }
 
-    /** Every message under way twice. */
+    /**
+ * Duplicates every in-flight message.
+ */
     private void again() {
         network.addAll(List.copyOf(network));
     }

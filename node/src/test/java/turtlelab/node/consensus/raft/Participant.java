@@ -17,7 +17,9 @@ import turtlelab.node.consensus.SnapshotMark;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
-/** One node of a conversation: a core with a disk and a state as simple as can be. */
+/**
+ * A node of a scripted cluster: a Raft core with a minimal disk and state machine.
+ */
 final class Participant {
     private final RaftConfig config;
     private final Consumer<String> told;
@@ -90,7 +92,9 @@ final class Participant {
         }
     }
 
-    /** Of the next write only the entries reach the disk: the power goes before the hard state. */
+    /**
+ * Tears the next write: its entries reach the disk, its hard state does not.
+ */
     void tearNextWrite() {
         tears = true;
     }
@@ -114,7 +118,9 @@ final class Participant {
         pump();
     }
 
-    /** Takes the other's state for its own. */
+    /**
+ * Installs another node's snapshot.
+ */
     void install(SnapshotMark mark) {
         state = new AppliedState(mark.position(), mark.membership());
         step(new Input.SnapshotInstalled(mark));

@@ -28,9 +28,8 @@ final class ReplicationTest {
     private final Replication replication = new Replication(core);
 
     /**
-     * Its window was full of appends that were all lost, and the log was cut behind them meanwhile:
-     * the follower would have been asked nothing and sent nothing for ever.
-     */
+ * All in-flight appends were lost and the log was truncated past them. Without a new probe, the follower would never be sent anything again.
+ */
     @Test
     void aFollowerWhoseLostWindowWasCutOffGetsASnapshot() {
         append(1);

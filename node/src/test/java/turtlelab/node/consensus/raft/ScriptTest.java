@@ -12,10 +12,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * Whole conversations as text, after etcd-io/raft's: a verb, a line of dashes, then everything the
- * nodes did and said. After a wanted change run this test with {@code -Draft.rewrite=true} and
- * commit the new text only when every line of the difference is understood. Verbs are in {@link
- * Conversation}.
+ * Data-driven tests like those of etcd-io/raft: a command, a line of dashes, then the expected output. After an intended change, run with {@code -Draft.rewrite=true} and review every line of the diff before committing. The commands are in {@link Conversation}.
  */
 final class ScriptTest {
     private static final String DASHES = "----";
@@ -38,7 +35,9 @@ final class ScriptTest {
         }
     }
 
-    /** The same script with what is said now. Comments and blank lines stay. */
+    /**
+ * Returns the script with the current output, keeping comments and blank lines.
+ */
     private static String replay(String script) {
         var conversation = new Conversation();
         var lines = new ArrayList<String>();

@@ -12,7 +12,9 @@ import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.consensus.wire.ChangeCodec;
 import turtlelab.node.consensus.wire.MalformedMessage;
 
-/** Says in words what a conversation is made of. */
+/**
+ * A formatter of Raft messages, entries and roles for script output.
+ */
 final class Words {
     private Words() {}
 

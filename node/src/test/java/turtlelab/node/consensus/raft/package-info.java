@@ -1,4 +1,6 @@
-/** Tests of the pure core: its small parts, and whole conversations as scripts. */
+/**
+ * Unit tests and scripted interaction tests of the Raft core.
+ */
 @NullMarked
 package turtlelab.node.consensus.raft;
 

@@ -26,7 +26,9 @@ import turtlelab.node.consensus.engine.ApplyWork;
 import turtlelab.node.consensus.engine.Event;
 import turtlelab.node.replica.HandTime;
 
-/** Who applies: the thread that asks, or the lane. */
+/**
+ * Tests whether entries are applied inline or on the executor.
+ */
 final class ApplierTest {
     private static final String LANE = "apply";
 
@@ -113,7 +115,7 @@ final class ApplierTest {
 
     @Test
     void whatTheLaneHasYetToDoComesFirst() throws Exception {
-        apply(1, true); // the lane has not started: it cannot be idle before it has done this
+        apply(1, true); // the executor has not started, so it stays busy
         apply(1, true);
         assertThat(machine.applied).isEmpty();
         applier.start();
@@ -131,7 +133,9 @@ final class ApplierTest {
         applier.dispatch(quiet);
     }
 
-    /** Applies until this thread does it itself, which it must as soon as the lane is idle. */
+    /**
+ * Applies until it happens inline, which it must once the executor is idle.
+ */
     private void awaitQuiet() throws InterruptedException {
         var deadline = Time.SYSTEM.deadline(Duration.ofSeconds(10));
         do {
@@ -145,7 +149,9 @@ final class ApplierTest {
         assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(Event.Applied.class);
     }
 
-    /** Remembers who applied what, and takes as long as it is told. */
+    /**
+ * A state machine that records the applying thread and has a configurable latency.
+ */
     private final class TellingMachine implements StateMachine {
         private final List<Long> applied = Collections.synchronizedList(new ArrayList<>());
         private final List<String> appliers = Collections.synchronizedList(new ArrayList<>());

@@ -31,7 +31,9 @@ import turtlelab.node.consensus.raft.RaftLimits;
 import turtlelab.node.consensus.wire.MalformedMessage;
 import turtlelab.node.consensus.wire.MessageCodec;
 
-/** Engines in one JVM, each with its threads; messages go through the codec, and can be cut off. */
+/**
+ * A cluster of threaded engines in one JVM. Messages pass through the codec; nodes can be isolated.
+ */
 final class LocalCluster implements AutoCloseable {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -61,7 +63,9 @@ final class LocalCluster implements AutoCloseable {
 
     record Member(MemoryLog log, ListMachine machine, Fate fate) {}
 
-    /** Notes the end of a node. */
+    /**
+ * A handler that records a node's fatal error.
+ */
     static final class Fate implements FatalHandler {
         private final CountDownLatch failed = new CountDownLatch(1);
         private final CountDownLatch removed = new CountDownLatch(1);
@@ -137,7 +141,9 @@ final class LocalCluster implements AutoCloseable {
         return Objects.requireNonNull(leader());
     }
 
-    /** Waits with a bound; the name says what for. */
+    /**
+ * Waits for the described condition, with a timeout.
+ */
     void await(BooleanSupplier condition, String what) {
         long deadline = Time.SYSTEM.deadline(PATIENCE);
         while (!condition.getAsBoolean()) {

@@ -26,7 +26,9 @@ import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.log.DiskTask;
 import turtlelab.node.replica.HandTime;
 
-/** Who writes the log: the thread that asks, or the lane. */
+/**
+ * Tests whether the log is written inline or on the executor.
+ */
 final class LogWriterTest {
     private static final String LANE = "wal";
 
@@ -57,7 +59,7 @@ final class LogWriterTest {
         writer.start();
         write(true);
         awaitDone(1);
-        awaitQuiet(); // the lane reports before it is idle again
+        awaitQuiet(); // the executor reports before it is idle again
         assertThat(log.writers.getLast()).isEqualTo(Thread.currentThread().getName());
         assertThat(failures).isEmpty();
     }
@@ -93,7 +95,7 @@ final class LogWriterTest {
 
     @Test
     void theLanesOwnWritesComeBeforeLaterOnes() throws Exception {
-        write(true); // the lane has not started: it cannot be idle before it has done this
+        write(true); // the executor has not started, so it stays busy
         write(true);
         assertThat(log.writers).isEmpty();
         writer.start();
@@ -118,7 +120,9 @@ final class LogWriterTest {
         writer.dispatch(quiet);
     }
 
-    /** Writes until this thread does it itself, which it must as soon as the lane is idle. */
+    /**
+ * Writes until it happens inline, which it must once the executor is idle.
+ */
     private void awaitQuiet() throws Exception {
         var deadline = Time.SYSTEM.deadline(Duration.ofSeconds(10));
         do {
@@ -133,7 +137,9 @@ final class LogWriterTest {
         }
     }
 
-    /** A log that remembers which thread synced, and takes as long as it is told. */
+    /**
+ * A log that records the syncing thread and has a configurable latency.
+ */
     private final class TellingLog implements LogStore {
         private final List<String> writers = Collections.synchronizedList(new ArrayList<>());
         private final List<Long> order = Collections.synchronizedList(new ArrayList<>());

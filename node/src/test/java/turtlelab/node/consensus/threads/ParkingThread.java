@@ -2,7 +2,9 @@ package turtlelab.node.consensus.threads;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** A thread for an engine alone. */
+/**
+ * An engine thread that does no other work.
+ */
 final class ParkingThread implements EngineThread {
     private volatile Thread thread = Thread.currentThread();
 

@@ -101,7 +101,9 @@ final class RaftConsensusTest {
         }
     }
 
-    /** A leader's decision does not outlive its reign, nor does it reach another leader's log. */
+    /**
+ * A change proposed for one term is not appended in a later term or by another leader.
+ */
     @Test
     void aChangeOfOneTermIsTakenInNoOther() throws Exception {
         try (var cluster = new LocalCluster(1, 10_000)) {
@@ -164,7 +166,9 @@ final class RaftConsensusTest {
         }
     }
 
-    /** Whoever takes an image or writes to the state's file must find whole entries only. */
+    /**
+ * Tasks that take a snapshot or write the state file must see only fully applied entries.
+ */
     @Test
     void anErrandNeverMeetsAnEntryThatIsHalfApplied() throws Exception {
         try (var cluster = new LocalCluster(1, 10_000)) {

@@ -1,4 +1,6 @@
-/** Tests of {@code consensus.threads}. */
+/**
+ * Tests of the Raft engine's threads.
+ */
 @NullMarked
 package turtlelab.node.consensus.threads;
 

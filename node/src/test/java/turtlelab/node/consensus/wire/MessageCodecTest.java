@@ -16,7 +16,7 @@ final class MessageCodecTest {
     private static final int ROUNDS = 20_000;
 
     @ParameterizedTest
-    @MethodSource("turtlelab.node.consensus.wire.Messages#all")
+    @MethodSource("turtlelab.node.consensus.wire.SampleMessages#all")
     void everyMessageComesBackAsItWas(Message message) throws MalformedMessage {
         assertThat(MessageCodec.decode(MessageCodec.encode(message))).isEqualTo(message);
     }
@@ -27,7 +27,7 @@ final class MessageCodecTest {
     }
 
     @ParameterizedTest
-    @MethodSource("turtlelab.node.consensus.wire.Messages#changes")
+    @MethodSource("turtlelab.node.consensus.wire.SampleMessages#changes")
     void everyChangeComesBackWithItsContext(MembershipChange change) throws MalformedMessage {
         var data = ChangeCodec.encode(change, Bytes.utf8("context"));
         assertThat(ChangeCodec.decode(data))
@@ -35,7 +35,7 @@ final class MessageCodecTest {
     }
 
     @ParameterizedTest
-    @MethodSource("turtlelab.node.consensus.wire.Messages#all")
+    @MethodSource("turtlelab.node.consensus.wire.SampleMessages#all")
     void aMessageCutAnywhereIsMalformed(Message message) {
         var whole = MessageCodec.encode(message);
         for (int length = 0; length < whole.remaining(); length++) {

@@ -24,7 +24,9 @@ class SrvFoundersTest {
     private static final Map<String, String> ADDRESSES =
             Map.of("n1.x", "127.0.0.1", "n2.x", "127.0.0.2", "n3.x", "127.0.0.3");
 
-    /** What DNS says, look after look; the last answer stays. */
+    /**
+ * The responses to successive lookups; the last one repeats.
+ */
     private final Deque<List<SrvTarget>> looks = new ArrayDeque<>();
 
     private long nanos;
@@ -99,7 +101,9 @@ class SrvFoundersTest {
         assertThat(nanos).isEqualTo(Duration.ofSeconds(2).toNanos());
     }
 
-    /** The accident of the seed: whoever does not wait founds a cluster of its own. */
+    /**
+ * Without waiting, a node that sees partial records bootstraps a separate cluster.
+ */
     @Test
     void withoutANumberItTakesWhatIsThere() throws InterruptedException {
         looks.add(targets("n1.x"));
@@ -118,7 +122,7 @@ class SrvFoundersTest {
     void moreThanExpectedIsRefusedAtOnce() throws InterruptedException {
         looks.add(targets("n1.x", "n2.x", "n3.x"));
         assertThat(list(find(2)))
-                .contains("DNS names 3 members where --discovery-srv-expect says 2");
+                .contains("DNS lists 3 members but --discovery-srv-expect is 2");
         assertThat(nanos).isZero();
     }
 
@@ -145,6 +149,6 @@ class SrvFoundersTest {
     @Test
     void theWaitEndsWithWhatWasSeen() throws InterruptedException {
         looks.add(targets("n1.x"));
-        assertThat(list(find(3))).contains("DNS names 1 of 3 members after 30 s: n1.x:2380");
+        assertThat(list(find(3))).contains("DNS lists 1 of 3 members after 30 s: n1.x:2380");
     }
 }

@@ -9,7 +9,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.http.TestPort;
 
-/** Until a client has agreed to the node's small windows, HTTP/2's own of 64 kB count. */
+/**
+ * HTTP/2's default window of 64 kB applies until the client acknowledges the node's smaller one.
+ */
 class CountedFlowTest {
 
     @ParameterizedTest

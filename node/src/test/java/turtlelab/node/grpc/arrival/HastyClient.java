@@ -14,8 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * One call of gRPC, frame by frame, that begins before the server's settings have come, as Go's
- * clients do. It keeps to the window that these settings leave it.
+ * A frame-level gRPC client that starts its call before the server's SETTINGS arrive, as Go clients do. It respects the resulting window.
  */
 final class HastyClient implements AutoCloseable {
     private static final int DATA = 0;
@@ -56,7 +55,9 @@ final class HastyClient implements AutoCloseable {
         write(HEADERS, END_OF_HEADERS, STREAM, headers(path));
     }
 
-    /** Sends so many bytes, sees that the server has read them, and only then agrees. */
+    /**
+ * Sends this many bytes, waits until the server has read them, then acknowledges SETTINGS.
+ */
     void beginWith(int bytes) throws IOException {
         sendUpTo(bytes);
         for (int i = 0; i < 2; i++) {
@@ -66,7 +67,9 @@ final class HastyClient implements AutoCloseable {
         write(SETTINGS, ACK, 0, new byte[0]);
     }
 
-    /** Sends the rest as it is allowed to, and returns the message that answers. */
+    /**
+ * Sends the rest as the window allows, and returns the response message.
+ */
     byte[] finish() throws IOException {
         for (sendUpTo(allowed); sent < request.length; sendUpTo(allowed)) {
             readUntil(WINDOW_UPDATE);

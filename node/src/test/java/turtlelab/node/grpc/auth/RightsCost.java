@@ -19,8 +19,7 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 
 /**
- * Processor time that rights add to one put in a cluster of three: one member looks up the token,
- * and each checks the entry. The user has a hundred permissions. {@code .ci/costs} runs it.
+ * A benchmark of the CPU time that authorization adds to one put in a cluster of three: one member looks up the token, and each checks the entry. The user has a hundred permissions. {@code .ci/costs} runs it.
  */
 final class RightsCost {
     private static final int PUTS = 1_000_000;

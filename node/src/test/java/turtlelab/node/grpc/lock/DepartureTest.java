@@ -34,7 +34,9 @@ import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
 
-/** Clients that give up while they wait for a lock, for an office or for news of one. */
+/**
+ * Tests clients that disconnect during Lock, Campaign or Observe.
+ */
 class DepartureTest {
     private final FakeReplica replica = new FakeReplica();
     private final Queues queues = Queues.start(replica, LonelyLessor.of(replica));
@@ -53,7 +55,9 @@ class DepartureTest {
         queues.close();
     }
 
-    /** Java closes a file for everybody when a thread that reads it is interrupted. */
+    /**
+ * Interrupting a reading thread would close the store's file for all threads.
+ */
     @Test
     void theThreadThatReadsForAClientIsNotInterruptedWhenHeLeaves() throws Exception {
         var reading = new CountDownLatch(1);
@@ -87,7 +91,9 @@ class DepartureTest {
         eventually("his key is gone", () -> keys("l/") == 1);
     }
 
-    /** His key hangs on a lease that was made for it, and is kept alive by asking the leader. */
+    /**
+ * The key has an implicit lease, which is kept alive through the Raft leader.
+ */
     @Test
     void whoGivesUpACandidacyWithoutALeaseLeavesNothingBehind() {
         ask(elections.campaign(), candidate("one"));

@@ -36,8 +36,7 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 
 /**
- * Locks and elections are told the revision of their own write, as by etcd 3.4.23: it is where a
- * client watches from, or fences with. Another client writes right behind each of ours here.
+ * Tests that lock and election responses carry the revision of their own write, as in etcd 3.4.23: clients watch from it or use it as a fencing token. Another write directly follows each one here.
  */
 class RevisionToldTest {
     private static final LeaderKey LEADER =
@@ -82,7 +81,9 @@ class RevisionToldTest {
         assertThat(unlock()).isEqualTo(4);
     }
 
-    /** Whoever waited is told a moment at which nobody was before him. */
+    /**
+ * A client that waited gets a revision at which it was first in the queue.
+ */
     @Test
     void aLockThatWasWaitedForIsToldWhenItWasFree() throws Exception {
         revision(lock(1));

@@ -12,7 +12,9 @@ import turtlelab.node.grpc.Reply;
 import turtlelab.node.replica.upkeep.Soundness;
 import turtlelab.node.state.auth.Asker;
 
-/** Who is told what is in a copy of which nobody knows yet whether it is right. */
+/**
+ * Tests which calls are served before and after the corruption check.
+ */
 class SoundDataTest {
     private final Soundness soundness = new Soundness();
     private final SoundData guard = new SoundData(soundness);

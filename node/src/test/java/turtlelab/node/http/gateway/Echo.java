@@ -14,8 +14,7 @@ import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.replica.FakeReplica;
 
 /**
- * A streaming call that shows what carriers do: each id is answered by itself; 13 fails the call,
- * 666 is a bug, 1000 and above floods the client with as many answers as it takes.
+ * A streaming call for testing transports. It echoes each ID; 13 fails the call, 666 throws, and 1000 and above sends as many responses as the client accepts.
  */
 final class Echo {
     static final String PATH = "/lease/keepalive";

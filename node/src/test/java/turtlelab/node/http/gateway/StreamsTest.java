@@ -35,7 +35,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.stream.LeaderRequired;
 
-/** What every streaming call may expect of those who carry it: gRPC and chunked JSON. */
+/**
+ * Tests the contract of both stream transports: gRPC and chunked JSON.
+ */
 class StreamsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(20);
 
@@ -96,7 +98,7 @@ class StreamsTest {
         port.echo.leader.tick();
         port.echo.leader.tick();
         port.echo.replica.findLeader();
-        port.echo.leader.tick(); // It came back in time.
+        port.echo.leader.tick(); // The leader returned in time.
         port.echo.replica.loseLeader();
         port.echo.leader.tick();
         port.echo.leader.tick();
@@ -201,7 +203,7 @@ class StreamsTest {
             chunk(socket, "{\"ID\":2}");
             await(() -> port.echo.sent.get() > 1000);
             var stuck = awaitStandstill();
-            assertThat(stuck).isLessThan(1_000_000); // What sockets hold, and little more.
+            assertThat(stuck).isLessThan(1_000_000); // Little more than the socket buffers.
             assertThat(port.echo.requests.get()).isEqualTo(1);
         }
         await(() -> port.echo.open.get() == 0);
@@ -213,7 +215,7 @@ class StreamsTest {
         var reader =
                 new WebSocket.Listener() {
                     @Override
-                    public void onOpen(WebSocket socket) {} // asks for nothing
+                    public void onOpen(WebSocket socket) {} // requests no messages
                 };
         try (var http = HttpClient.newHttpClient()) {
             var socket = http.newWebSocketBuilder().buildAsync(url, reader).join();
@@ -292,7 +294,9 @@ class StreamsTest {
         return LeaseKeepAliveRequest.newBuilder().setID(id).build();
     }
 
-    /** What a gRPC client hears. */
+    /**
+ * An observer that records what a gRPC client receives.
+ */
     private static final class Heard implements StreamObserver<LeaseKeepAliveResponse> {
         private final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 

@@ -16,7 +16,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.replica.FakeReplica;
 
-/** Clients notice nothing of it. */
+/**
+ * Tests that the fast path is transparent to clients.
+ */
 class FastPathTest {
     private static final String FORM = "Content-Type: application/x-www-form-urlencoded";
     private static final int WAIT_MILLIS = 15_000;
@@ -111,7 +113,9 @@ class FastPathTest {
         }
     }
 
-    /** It began with a question that another service knows. */
+    /**
+ * The connection's first request was for another service.
+ */
     @Test
     void eachRequestOfAConnectionIsJudgedByItself() throws Exception {
         try (var socket = connect()) {
@@ -142,7 +146,9 @@ class FastPathTest {
         return port.http().send(new RawHttp.Request(method, target, List.of(header), body));
     }
 
-    /** Without the date, and without the blank in a type that Jetty leaves out. */
+    /**
+ * Drops the date, and the space in a content type that Jetty omits.
+ */
     private static Map<String, String> steady(Map<String, String> headers) {
         var steady = new TreeMap<>(headers);
         steady.remove("date");
@@ -171,7 +177,9 @@ class FastPathTest {
         socket.getOutputStream().write(text.getBytes(US_ASCII));
     }
 
-    /** Head and body of the next answer. */
+    /**
+ * The headers and body of the next response.
+ */
     private static String readAnswer(InputStream in) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {

@@ -10,12 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * A conversation: blocks of a request, a line of dashes, and the answer as a real etcd gave it. A
- * request is {@code METHOD target}, then header lines, then {@code | body}; {@code 3x} before it
- * sends it three times, and the last answer counts. Where our answer is another one on purpose it
- * follows behind {@code ---- turtled}, and a comment above the request says why. In answers what no
- * two runs share is masked, and line breaks of the body are shown as ¶. {@code {ab*500}} stands for
- * 500 times {@code ab}, in requests as in answers.
+ * A recorded HTTP session: blocks of a request, a line of dashes, and real etcd's response. A request is {@code METHOD target}, then header lines, then {@code | body}; the prefix {@code 3x} sends it three times and compares the last response. A deliberately different response of ours follows {@code ---- turtled}, and a comment above the request says why. In responses, values that vary between runs are masked and line breaks of the body appear as ¶. {@code {ab*500}} stands for 500 times {@code ab}, in requests and responses.
  */
 public record HttpScript(List<Block> blocks) {
     private static final String DASHES = "----";
@@ -24,18 +19,19 @@ public record HttpScript(List<Block> blocks) {
     private static final Pattern SHORT = Pattern.compile("\\{([^{}*]+)\\*(\\d+)}");
     private static final Pattern LONG = Pattern.compile("([^\\d{}*]{1,4}?)\\1{63,}");
 
-    /** Whose answers are meant. */
+    /**
+ * The server whose responses are expected.
+ */
     public enum Engine {
         ETCD,
         TURTLED
     }
 
     /**
-     * One request with the answers that are expected.
-     *
-     * @param why what stands in the comments above the request
-     * @param ours empty when it is etcd's answer
-     */
+ * One request and its expected responses.
+ * @param why the comments above the request
+ * @param ours empty if it equals etcd's response
+ */
     public record Block(String why, List<String> request, String etcds, Optional<String> ours) {
         String expected(Engine engine) {
             return engine == Engine.ETCD ? etcds : ours.orElse(etcds);
@@ -84,7 +80,9 @@ public record HttpScript(List<Block> blocks) {
         return new HttpScript(blocks);
     }
 
-    /** What a server really answers, in the form of {@link #expected}. */
+    /**
+ * A server's actual responses, in the format of {@link #expected}.
+ */
     public String play(RawHttp server) throws IOException {
         var played = new StringBuilder();
         for (var block : blocks) {
@@ -93,7 +91,9 @@ public record HttpScript(List<Block> blocks) {
         return played.toString();
     }
 
-    /** The answers that the script names. */
+    /**
+ * The responses that the script expects.
+ */
     public String expected(Engine engine) {
         return blocks.stream()
                 .map(block -> shown(block.request, block.expected(engine)))
@@ -162,7 +162,9 @@ public record HttpScript(List<Block> blocks) {
         return text.toString();
     }
 
-    /** The same on every answer, or different in every run. */
+    /**
+ * False for headers that are the same in every response or differ in every run.
+ */
     private static boolean counts(String header) {
         return !header.startsWith("access-control-")
                 && !header.equals("date")

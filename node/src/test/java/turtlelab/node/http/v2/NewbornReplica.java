@@ -23,13 +23,17 @@ import turtlelab.node.state.State;
 import turtlelab.node.state.StateView;
 import turtlelab.node.storage.Storage;
 
-/** One of three members that boots alone: it knows its peers and has never seen a leader. */
+/**
+ * A fake of one of three members that starts alone: it knows its peers and has never seen a leader.
+ */
 final class NewbornReplica implements Replica {
     private static final MemberId SELF = new MemberId(1);
 
     private final State state = State.open(Storage.inMemory());
 
-    /** Nothing is wrong with it, and nobody looks after it. */
+    /**
+ * Not corrupt, and without maintenance tasks.
+ */
     private final Upkeep upkeep = new FakeReplica().upkeep();
 
     NewbornReplica() {

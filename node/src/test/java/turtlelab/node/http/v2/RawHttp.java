@@ -12,14 +12,18 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** HTTP by hand over one connection per request, since no client sends what is wrong on purpose. */
+/**
+ * A raw HTTP client with one connection per request, for malformed requests that real clients do not send.
+ */
 public record RawHttp(InetSocketAddress server) {
     private static final int PATIENCE_MILLIS = 15_000;
 
     /** A request; {@code headers} hold whole lines, such as {@code Accept: x}. */
     public record Request(String method, String target, List<String> headers, String body) {}
 
-    /** An answer; header names in lower case. */
+    /**
+ * A response; header names are in lower case.
+ */
     public record Reply(int status, Map<String, String> headers, String body) {}
 
     public Reply send(Request request) throws IOException {

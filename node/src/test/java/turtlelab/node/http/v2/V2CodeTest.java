@@ -10,11 +10,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.state.v2.V2Code;
 
-/** Every code that there is can be had over HTTP, with its status, its message and its cause. */
+/**
+ * Tests that every v2 error code is reachable over HTTP, with its status, message and cause.
+ */
 class V2CodeTest {
     private static final String SET = "PUT /v2/keys/a value=1";
 
-    /** Requests of which the last is answered by the code. */
+    /**
+ * A sequence of requests whose last one fails with the code.
+ */
     private record Provocation(int status, String cause, List<String> requests) {
         static Provocation of(String text) {
             var parts = Arrays.asList(text.split("; ", -1));

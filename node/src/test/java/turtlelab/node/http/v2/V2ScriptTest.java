@@ -7,7 +7,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.http.v2.HttpScript.Engine;
 import turtlelab.node.replica.FakeReplica;
 
-/** The recorded conversations with etcd, on our port alone; {@code V2DifferentialTest} has both. */
+/**
+ * Replays sessions recorded from etcd against our port; {@code V2DifferentialTest} runs both servers.
+ */
 class V2ScriptTest {
     @ParameterizedTest
     @ValueSource(strings = {"keys", "parameters", "forms", "paths", "members", "stats", "auth"})

@@ -64,7 +64,7 @@ class V2WatchTest {
         try (var client = wait("/a", "")) {
             client.head();
             client.askAlso("/v2/keys/");
-            assertThat(client.hearsNothing(1_500)).isTrue(); // The socket was looked at meanwhile.
+            assertThat(client.hearsNothing(1_500)).isTrue(); // The socket has been polled in the meantime.
             put("/a", "1");
             client.chunk();
             client.chunk();

@@ -7,7 +7,9 @@ import java.net.Socket;
 import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 
-/** A client that asks once and reads the chunks of the answer one by one, when it wants to. */
+/**
+ * A client that sends one request and reads the response chunks on demand.
+ */
 final class WaitingClient implements AutoCloseable {
     private static final int PATIENCE_MILLIS = 15_000;
 
@@ -26,7 +28,9 @@ final class WaitingClient implements AutoCloseable {
         return new WaitingClient(server, target);
     }
 
-    /** Status line and headers as they stand, without the empty line. */
+    /**
+ * The raw status line and headers, without the empty line.
+ */
     String head() throws IOException {
         var head = new StringBuilder();
         for (var line = line(); !line.isEmpty(); line = line()) {
@@ -35,14 +39,18 @@ final class WaitingClient implements AutoCloseable {
         return head.toString();
     }
 
-    /** The next chunk; empty at the end of the answer. */
+    /**
+ * The next chunk; empty at the end of the response.
+ */
     String chunk() throws IOException {
         var data = in.readNBytes(Integer.parseInt(line(), 16));
         line();
         return new String(data, StandardCharsets.UTF_8);
     }
 
-    /** Whether nothing at all comes for a while; what came instead is lost. */
+    /**
+ * Whether nothing arrives for this long. Anything that does arrive is discarded.
+ */
     boolean hearsNothing(int millis) throws IOException {
         socket.setSoTimeout(millis);
         try {
@@ -55,13 +63,17 @@ final class WaitingClient implements AutoCloseable {
         }
     }
 
-    /** Asks for something else on the same connection. */
+    /**
+ * Sends another request on the same connection.
+ */
     void askAlso(String target) throws IOException {
         var request = "GET " + target + " HTTP/1.1\r\nHost: test\r\n\r\n";
         socket.getOutputStream().write(request.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** All chunks up to the end of the answer. */
+    /**
+ * All remaining chunks of the response.
+ */
     String rest() throws IOException {
         var rest = new StringBuilder();
         for (var chunk = chunk(); !chunk.isEmpty(); chunk = chunk()) {

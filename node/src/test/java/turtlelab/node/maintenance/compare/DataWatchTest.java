@@ -23,7 +23,9 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.sum.Sums;
 
-/** The duty on one member of three; what the other two tell is made by hand. */
+/**
+ * Tests the checker on one of three members; the other two respond with fake hashes.
+ */
 class DataWatchTest {
     private static final MemberId ONE = new MemberId(1);
     private static final MemberId TWO = new MemberId(2);
@@ -170,7 +172,7 @@ class DataWatchTest {
         others.put(
                 TWO,
                 sound -> {
-                    if (questions == 4) { // The last answer of the second round.
+                    if (questions == 4) { // The last response of the second round.
                         replica.refuse(Refusal.NO_LEADER);
                     }
                     return damaged(sound);

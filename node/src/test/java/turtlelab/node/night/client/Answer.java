@@ -6,18 +6,26 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.EtcdError;
 
-/** What a client may believe about a write. */
+/**
+ * The outcome of a write, as known to the client.
+ */
 sealed interface Answer {
     /** Done at this revision, or index of the v2 keys. */
     record Done(long revision) implements Answer {}
 
-    /** It never happens. */
+    /**
+ * The write will never be applied.
+ */
     record Refused(String why) implements Answer {}
 
-    /** It may have happened, or happen yet. */
+    /**
+ * The write may have been applied, or may be applied later.
+ */
     record Unknown(String why) implements Answer {}
 
-    /** These words promise that nothing was done. */
+    /**
+ * Some errors guarantee that nothing was applied.
+ */
     Set<String> REFUSALS =
             Set.of(
                     EtcdError.NO_LEADER.text(),
@@ -31,7 +39,9 @@ sealed interface Answer {
         return REFUSALS.contains(text) ? new Refused(text) : of(text, failure.getCause());
     }
 
-    /** Who could not connect has sent nothing. */
+    /**
+ * A client that could not connect has sent nothing.
+ */
     static Answer of(String text, @Nullable Throwable cause) {
         return cause instanceof ConnectException ? new Refused(text) : new Unknown(text);
     }

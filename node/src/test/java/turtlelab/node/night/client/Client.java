@@ -3,20 +3,30 @@ package turtlelab.node.night.client;
 import java.util.List;
 import turtlelab.node.night.cluster.Portrait;
 
-/** Somebody who writes, remembers what came of it, and can tell whether the cluster is right. */
+/**
+ * A client that writes, records the outcomes and verifies the cluster against them.
+ */
 interface Client {
-    /** Does one thing. */
+    /**
+ * Performs one operation.
+ */
     void act();
 
-    /** What is wrong with what all members have, while nobody writes. */
+    /**
+ * Returns the violations in the members' common state. Called while no client writes.
+ */
     List<String> judge(Portrait common);
 
-    /** The cluster was made anew: whether it has what was written later than this is unknown. */
+    /**
+ * The cluster was restored: writes after this point may be lost.
+ */
     void rewind(Restored to);
 
     /** What a restored cluster has at least: the revision, and the index of the v2 keys. */
     record Restored(long revision, long index) {
-        /** What counts for a key. */
+        /**
+ * The revision or v2 index that applies to a key.
+ */
         long of(String key) {
             return key.startsWith("/") ? index : revision;
         }

@@ -13,7 +13,9 @@ import turtlelab.node.night.cluster.Conviction;
 import turtlelab.node.night.cluster.Portrait;
 import turtlelab.node.night.cluster.Turtles;
 
-/** All clients, a thread for each, which can be told to wait. */
+/**
+ * All clients, each on its own thread. They can be paused.
+ */
 public final class Clients implements AutoCloseable {
     private static final int WRITERS = 24;
     private static final int V2_WRITERS = 8;
@@ -26,13 +28,17 @@ public final class Clients implements AutoCloseable {
     private final Set<Client> clients = new LinkedHashSet<>();
     private final List<Thread> threads = new ArrayList<>();
 
-    /** Whoever acts reads; who wants them to wait writes. */
+    /**
+ * Clients take the read lock; pausing takes the write lock.
+ */
     private final ReentrantReadWriteLock turn = new ReentrantReadWriteLock(true);
 
     private final Random chance;
     private volatile boolean closed;
 
-    /** They wait until they are let go. */
+    /**
+ * Creates the clients paused.
+ */
     public Clients(Turtles turtles, long seed) {
         turn.writeLock().lock();
         chance = new Random(seed);
@@ -74,7 +80,9 @@ public final class Clients implements AutoCloseable {
         }
     }
 
-    /** Returns when none is busy any more. */
+    /**
+ * Pauses the clients and waits until none is busy.
+ */
     public void hold() throws Conviction, InterruptedException {
         if (!turn.writeLock().tryLock(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
             throw new Conviction(
@@ -87,10 +95,9 @@ public final class Clients implements AutoCloseable {
     }
 
     /**
-     * Compares their memories with what all members have. They must be held.
-     *
-     * @throws Conviction with what was lost, or is there against what they were told
-     */
+ * Checks the members' common state against the clients' models. They must be paused.
+ * @throws Conviction listing lost writes and unexpected values
+ */
     public void judge(Portrait common) throws Conviction {
         var complaints = ledger.complaints();
         clients.forEach(client -> complaints.addAll(client.judge(common)));
@@ -99,7 +106,9 @@ public final class Clients implements AutoCloseable {
         }
     }
 
-    /** The cluster begins anew, at this revision and index of the v2 keys at least. */
+    /**
+ * The cluster was restored to at least this revision and v2 index.
+ */
     public void rewind(long revision, long index) {
         clients.forEach(client -> client.rewind(new Client.Restored(revision, index)));
     }

@@ -7,7 +7,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.node.night.cluster.Held;
 import turtlelab.node.night.cluster.Portrait;
 
-/** A number that is raised by one, if nobody else has raised it meanwhile. For many threads. */
+/**
+ * A client that increments a counter by compare-and-swap. Thread-safe.
+ */
 final class Counter implements Client {
     private final String key;
     private final Keys keys;
@@ -33,7 +35,7 @@ final class Counter implements Client {
         if (value < least) {
             ledger.complain(
                     Optional.of(
-                            "a linearizable read of %s found %d, after it was raised to %d"
+                            "a linearizable read of %s found %d, after it was incremented to %d"
                                     .formatted(key, value, least)));
         }
         switch (ledger.note(keys.swap(key, held, "" + (value + 1)))) {
@@ -60,7 +62,7 @@ final class Counter implements Client {
         return least <= value && value <= most && counted
                 ? List.of()
                 : List.of(
-                        "counter %s has %s, but was raised to %d, or with what is unknown to %d"
+                        "counter %s has %s, but expected %d, or up to %d with indeterminate writes"
                                 .formatted(
                                         key,
                                         held.map(Held::toString).orElse("nothing"),

@@ -3,7 +3,9 @@ package turtlelab.node.night.client;
 import java.util.Optional;
 import turtlelab.node.night.cluster.Held;
 
-/** One of the two key spaces. Each call asks any member that runs. */
+/**
+ * Access to the v2 or v3 key space. Each call goes to any running member.
+ */
 interface Keys {
     Answer put(String key, String value);
 
@@ -15,7 +17,9 @@ interface Keys {
     /** A linearizable read. */
     Seen get(String key);
 
-    /** What a read told. */
+    /**
+ * The result of a read.
+ */
     sealed interface Seen {
         record Found(Optional<Held> held) implements Seen {}
 

@@ -6,7 +6,9 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.LongAdder;
 
-/** What came of all clients' writes, and what they complain about. Any thread. */
+/**
+ * The counts of all clients' write outcomes, and the violations they found. Thread-safe.
+ */
 final class Ledger {
     private final LongAdder acknowledged = new LongAdder();
     private final LongAdder unknown = new LongAdder();

@@ -6,13 +6,17 @@ import java.util.Set;
 import java.util.TreeMap;
 import turtlelab.node.night.cluster.Held;
 
-/** What its only writer knows of one key. Each value is written once; none means deleted. */
+/**
+ * A model of one key, kept by its only writer. Values are unique; an empty one means deleted.
+ */
 final class Memory {
     private final String key;
     private final TreeMap<Long, Optional<String>> acknowledged = new TreeMap<>();
     private Set<Optional<String>> unknown = new HashSet<>();
 
-    /** A request may wait in a member for some seconds: from the time before the last look. */
+    /**
+ * Writes from before the last check, since a request may wait in a member for seconds.
+ */
     private Set<Optional<String>> longUnknown = new HashSet<>();
 
     Memory(String key) {
@@ -29,7 +33,9 @@ final class Memory {
         }
     }
 
-    /** Why this cannot be what the key has. */
+    /**
+ * Why the key cannot have this state; empty if it can.
+ */
     Optional<String> complaint(Optional<Held> found) {
         var last = acknowledged.lastEntry();
         var value = found.map(Held::value);
@@ -55,7 +61,9 @@ final class Memory {
         return unknown.contains(value) || longUnknown.contains(value);
     }
 
-    /** This is what it has, while nobody writes. */
+    /**
+ * Records the state that was read while no client writes.
+ */
     void settle(Optional<Held> found) {
         var last = acknowledged.lastEntry();
         acknowledged.clear();
@@ -64,7 +72,9 @@ final class Memory {
         unknown = new HashSet<>();
     }
 
-    /** Whether it still has what was acknowledged later than at this revision is unknown. */
+    /**
+ * Marks writes that were acknowledged after this revision as possibly lost.
+ */
     void rewind(long revision) {
         var later = acknowledged.tailMap(revision, false);
         unknown.addAll(later.values());

@@ -15,13 +15,15 @@ import turtlelab.node.night.cluster.Portrait;
 import turtlelab.node.night.cluster.Turtles;
 
 /**
- * Holds leases with a key each: keeps some alive, gives some back, forgets some. For one thread.
+ * A client that holds leases with one key each: it renews some, revokes some and abandons some. Not thread-safe.
  */
 final class Tenant implements Client {
     private static final int MOST = 6;
     private static final int LONG_SECONDS = 120;
 
-    /** A new leader gives each lease its whole time again, and leaders come and go. */
+    /**
+ * Each new leader resets all leases to their full TTL, and leaders change often.
+ */
     private static final long FORGOTTEN_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private static final Pattern TTL = Pattern.compile("\"TTL\":\"(\\d+)\"");
@@ -33,12 +35,11 @@ final class Tenant implements Client {
     private final List<Lease> forgotten = new ArrayList<>();
 
     /**
-     * A lease with its key.
-     *
-     * @param seconds its time
-     * @param revision at which its key was put
-     * @param until when it was promised to live at least
-     */
+ * A lease with its key.
+ * @param seconds its TTL
+ * @param revision at which its key was put
+ * @param until the earliest time at which it may expire
+ */
     private record Lease(long id, long seconds, long revision, long until) {
         String key() {
             return Tenant.key(id);
@@ -98,7 +99,9 @@ final class Tenant implements Client {
         return "leased/" + Long.toHexString(lease);
     }
 
-    /** Forgets it, if it ends soon, or gives it back. */
+    /**
+ * Abandons a lease that expires soon; otherwise revokes it.
+ */
     private void leave(Lease lease) {
         if (lease.seconds() < LONG_SECONDS) {
             forgotten.add(lease.until(System.nanoTime() + FORGOTTEN_NANOS));

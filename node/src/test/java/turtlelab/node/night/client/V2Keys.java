@@ -15,7 +15,9 @@ import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.night.cluster.Held;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Over HTTP; a swap is a compareAndSwap. */
+/**
+ * The v2 key space over HTTP; a swap is a compareAndSwap.
+ */
 final class V2Keys implements Keys {
     private static final Duration PATIENCE = Duration.ofSeconds(2);
     private static final ObjectMapper JSON = new ObjectMapper();
@@ -35,7 +37,9 @@ final class V2Keys implements Keys {
         return write(put(request(key, ""), value));
     }
 
-    /** What is not there is as good as deleted. */
+    /**
+ * A missing key counts as deleted.
+ */
     @Override
     public Answer delete(String key) {
         try {

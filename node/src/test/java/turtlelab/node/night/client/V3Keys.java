@@ -13,7 +13,9 @@ import java.util.random.RandomGenerator;
 import turtlelab.node.night.cluster.Held;
 import turtlelab.node.night.cluster.Turtles;
 
-/** Over gRPC; a swap is a transaction that compares the key's version. */
+/**
+ * The v3 key space over gRPC; a swap is a transaction that compares the key's version.
+ */
 final class V3Keys implements Keys {
     private final Turtles turtles;
     private final RandomGenerator chance;

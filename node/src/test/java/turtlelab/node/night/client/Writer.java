@@ -9,7 +9,9 @@ import java.util.random.RandomGenerator;
 import turtlelab.node.night.cluster.Held;
 import turtlelab.node.night.cluster.Portrait;
 
-/** Puts, deletes, swaps and reads a few keys of its own. For one thread at a time. */
+/**
+ * A client that puts, deletes, swaps and reads a few keys of its own. Not thread-safe.
+ */
 final class Writer implements Client {
     private static final int KEYS = 12;
     private static final int LARGE = 100_000;
@@ -24,10 +26,9 @@ final class Writer implements Client {
     private long written;
 
     /**
-     * One of several.
-     *
-     * @param prefix of all its keys
-     */
+ * Creates a writer.
+ * @param prefix of all its keys
+ */
     Writer(String prefix, Keys keys, Ledger ledger, RandomGenerator chance) {
         this.keys = keys;
         this.ledger = ledger;
@@ -70,7 +71,9 @@ final class Writer implements Client {
         memory(key).note(value, ledger.note(answer));
     }
 
-    /** Never the same twice. */
+    /**
+ * A unique value.
+ */
     private String value() {
         written++;
         int length = chance.nextInt(ONE_IS_LARGE) == 0 ? LARGE : chance.nextInt(SMALL);

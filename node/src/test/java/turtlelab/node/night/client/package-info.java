@@ -1,4 +1,6 @@
-/** Clients that write all the time and remember what they were told. */
+/**
+ * Clients that write continuously and record the responses.
+ */
 @NullMarked
 package turtlelab.node.night.client;
 

@@ -2,7 +2,9 @@ package turtlelab.node.night.cluster;
 
 import java.util.List;
 
-/** A promise that was broken, told in words. */
+/**
+ * Thrown when the soak test finds a violated guarantee.
+ */
 public final class Conviction extends Exception {
     public Conviction(String what) {
         super(what);

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Compares what members have, and tells the differences in words. */
+/**
+ * A comparison of the members' data that describes their differences.
+ */
 public final class Differences {
     private static final int MOST_TOLD = 12;
     private static final int PATIENCE_SECONDS = 60;
@@ -19,10 +21,9 @@ public final class Differences {
     private Differences() {}
 
     /**
-     * What all members have, once that is the same: who is behind catches up, and leases expire.
-     *
-     * @throws Conviction when it stays different
-     */
+ * Waits until all members hold the same data, as followers catch up and leases expire.
+ * @throws Conviction if they still differ
+ */
     public static Portrait common(List<Turtle> members)
             throws Conviction, IOException, InterruptedException {
         long from = System.nanoTime();
@@ -51,7 +52,9 @@ public final class Differences {
         return between(portraits);
     }
 
-    /** Tells each thing that is not the same everywhere; nothing when all agree. */
+    /**
+ * Describes each difference; empty if all members agree.
+ */
     static List<String> between(List<Portrait> portraits) {
         var told = new ArrayList<String>();
         var facts = new LinkedHashMap<String, Map<String, String>>();
@@ -74,7 +77,9 @@ public final class Differences {
         return first;
     }
 
-    /** Who has the same is named together. */
+    /**
+ * Groups the members that have the same value.
+ */
     private static String inWords(Map<String, String> versions) {
         return versions.entrySet().stream()
                 .collect(

@@ -4,10 +4,9 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.etcd.jetcd.api.KeyValue;
 
 /**
- * What a key has, in either key space.
- *
+ * The state of a key in either key space.
  * @param value shortened by {@link #brief}
- * @param modified the revision, or the index of the v2 keys
+ * @param modified the revision or v2 index
  * @param version 0 for a v2 key
  */
 public record Held(String value, long created, long modified, long version, long lease) {
@@ -32,7 +31,9 @@ public record Held(String value, long created, long modified, long version, long
                 0);
     }
 
-    /** Long values differ by their first word, their length and a hash. */
+    /**
+ * Shortens a long value to its first word, length and hash.
+ */
     public static String brief(String value) {
         return value.length() <= LONGEST
                 ? value

@@ -11,12 +11,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * What one member has, read by itself.
- *
+ * A dump of one member's local data.
  * @param revision of the v3 keys
  * @param index of the v2 keys
- * @param keys of both APIs; the names of v2 keys begin with a slash
- * @param rest leases and checksums by what they are
+ * @param keys of both APIs; v2 keys begin with a slash
+ * @param rest leases and checksums, by label
  */
 public record Portrait(
         String member,
@@ -29,10 +28,9 @@ public record Portrait(
     private static final ByteString ALL = ByteString.copyFrom(new byte[1]);
 
     /**
-     * Reads it: again, if leases that expire have changed it meanwhile.
-     *
-     * @throws io.grpc.StatusRuntimeException when it does not answer
-     */
+ * Reads a dump, retrying if expiring leases changed the data meanwhile.
+ * @throws io.grpc.StatusRuntimeException if the member does not respond
+ */
     public static Portrait of(Turtle turtle) throws IOException, InterruptedException {
         var portrait = read(turtle);
         for (int i = 0; i < MOST_TRIES && revision(turtle) != portrait.revision; i++) {

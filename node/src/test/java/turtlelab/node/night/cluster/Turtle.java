@@ -19,9 +19,13 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 
-/** One member: its process, which comes and goes, its files, and the way to its client port. */
+/**
+ * A member of the soak cluster: its restartable process, its files and its client channel.
+ */
 public final class Turtle implements AutoCloseable {
-    /** As it is installed, in the working directory; half the heap, to meet bounds sooner. */
+    /**
+ * The installed program in the working directory, with half the heap to reach limits sooner.
+ */
     private static final String PROGRAM = "node/bin/turtled";
 
     private static final Map<String, String> ENVIRONMENT =
@@ -52,7 +56,7 @@ public final class Turtle implements AutoCloseable {
         command.addAll(node.flags(cluster));
         command.add("--initial-cluster-state=" + state);
         if (node.name().equals("n3")) {
-            // While it leads, who was away is sent an image; by the others, the log.
+            // As the leader, this member catches followers up by snapshot; the others use the log.
             command.add("--snapshot-count=500");
         }
         this.channel =
@@ -78,7 +82,9 @@ public final class Turtle implements AutoCloseable {
         return LeaseGrpc.newBlockingStub(channel).withDeadlineAfter(CALL_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Changes of members wait for an election; a member that was just started, for its port. */
+    /**
+ * Membership changes wait for an election, and for the port of a member that just started.
+ */
     public ClusterGrpc.ClusterBlockingStub cluster() {
         return ClusterGrpc.newBlockingStub(channel)
                 .withWaitForReady()
@@ -97,7 +103,9 @@ public final class Turtle implements AutoCloseable {
                 .withDeadlineAfter(UPKEEP_SECONDS, TimeUnit.SECONDS);
     }
 
-    /** Whether it was started and nobody has ended it since. Any thread; the rest is for one. */
+    /**
+ * Whether it was started and not stopped since. The only thread-safe method.
+ */
     public boolean isUp() {
         return process != null;
     }
@@ -118,7 +126,9 @@ public final class Turtle implements AutoCloseable {
         }
     }
 
-    /** SIGTERM; returns when it has ended. */
+    /**
+ * Sends SIGTERM and waits for the exit.
+ */
     public void terminate(int seconds) throws Conviction, InterruptedException {
         var running = process;
         if (running == null) {
@@ -130,7 +140,7 @@ public final class Turtle implements AutoCloseable {
         }
         if (running.isRunning()) {
             throw new Conviction(
-                    name() + " runs " + seconds + " s after SIGTERM; its log ends so:\n" + end());
+                    name() + " runs " + seconds + " s after SIGTERM; end of its log:\n" + end());
         }
         process = null;
     }
@@ -146,14 +156,13 @@ public final class Turtle implements AutoCloseable {
     }
 
     /**
-     * Whether it serves, and calls that don't wait for a connection find one.
-     *
-     * @throws Conviction when its process has ended by itself
-     */
+ * Whether it serves and its channel is connected.
+ * @throws Conviction if its process exited unexpectedly
+ */
     boolean isHealthy() throws Conviction {
         var running = process;
         if (running == null || !running.isRunning()) {
-            throw new Conviction(name() + " has ended by itself; its log ends so:\n" + end());
+            throw new Conviction(name() + " exited unexpectedly; end of its log:\n" + end());
         }
         return node.healthy() && isConnected();
     }
@@ -166,7 +175,9 @@ public final class Turtle implements AutoCloseable {
         return connected;
     }
 
-    /** What it says of itself. */
+    /**
+ * Its health response.
+ */
     String health() throws InterruptedException {
         try {
             return node.answer("/health");
@@ -186,7 +197,9 @@ public final class Turtle implements AutoCloseable {
         }
     }
 
-    /** Ends it for good, and takes its data away. */
+    /**
+ * Stops it permanently and deletes its data.
+ */
     public void wipe() throws IOException, InterruptedException {
         kill();
         if (!Files.exists(node.directory())) {

@@ -10,7 +10,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import turtlelab.node.app.TestNode;
 
-/** The members of the cluster. One thread changes it; any may ask who there is. */
+/**
+ * The members of the soak cluster. One thread changes them; any thread may read them.
+ */
 public final class Turtles implements AutoCloseable {
     private static final int PATIENCE_SECONDS = 90;
 
@@ -20,24 +22,25 @@ public final class Turtles implements AutoCloseable {
     private boolean closed;
 
     /**
-     * Nobody yet.
-     *
-     * @param network of addresses that nobody else has
-     */
+ * Creates an empty cluster.
+ * @param network an address range used by no other run
+ */
     public Turtles(Path directory, int network) {
         this.directory = directory;
         this.network = network;
     }
 
-    /** So many founders, which do not run yet. */
+    /**
+ * Creates the initial members without starting them.
+ */
     public void found(int count) {
         var nodes = IntStream.rangeClosed(1, count).mapToObj(this::node).toList();
         found(nodes);
     }
 
     /**
-     * The members become the founders of another cluster, whose data dirs stand where theirs did.
-     */
+ * Makes the members the initial members of a new cluster, with the same data directories.
+ */
     public void foundAgain() throws InterruptedException {
         var nodes = members.stream().map(Turtle::node).toList();
         for (var member : members) {
@@ -52,7 +55,9 @@ public final class Turtles implements AutoCloseable {
         nodes.forEach(node -> members.add(new Turtle(node, log(node), list, "new")));
     }
 
-    /** One more, at the first address that is free; to be started when the cluster knows of it. */
+    /**
+ * Creates a member at the first free address. Start it after adding it to the cluster.
+ */
     public Turtle newcomer() {
         var names = members.stream().map(Turtle::name).toList();
         var node =
@@ -68,7 +73,9 @@ public final class Turtles implements AutoCloseable {
         members.add(newcomer);
     }
 
-    /** Its process ends, and its data go. */
+    /**
+ * Stops a member and deletes its data.
+ */
     public void dismiss(Turtle member) throws IOException, InterruptedException {
         members.remove(member);
         member.close();
@@ -79,7 +86,9 @@ public final class Turtles implements AutoCloseable {
         return members;
     }
 
-    /** Counted around. */
+    /**
+ * The member at an index, modulo the cluster size.
+ */
     public Turtle at(int place) {
         return members.get(place % members.size());
     }
@@ -96,7 +105,9 @@ public final class Turtles implements AutoCloseable {
         return members.stream().map(it -> it.node().entry()).collect(Collectors.joining(","));
     }
 
-    /** Without most of them nothing can be changed. */
+    /**
+ * Starts enough members for a quorum, which changes need.
+ */
     public void raiseForAQuorum() throws Conviction, IOException, InterruptedException {
         long up = members.stream().filter(Turtle::isUp).count();
         if (2 * up <= members.size()) {
@@ -104,7 +115,9 @@ public final class Turtles implements AutoCloseable {
         }
     }
 
-    /** Starts who is down; returns when all are healthy. */
+    /**
+ * Starts the members that are down and waits until all are healthy.
+ */
     public void raise() throws Conviction, IOException, InterruptedException {
         for (var member : members) {
             start(member);
@@ -125,7 +138,7 @@ public final class Turtles implements AutoCloseable {
         while (!member.isHealthy()) {
             if (System.nanoTime() - from > TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)) {
                 throw new Conviction(
-                        "%s is not healthy after %d s (%s); its log ends so:\n%s"
+                        "%s is not healthy after %d s (%s); end of its log:\n%s"
                                 .formatted(
                                         member.name(),
                                         PATIENCE_SECONDS,

@@ -1,4 +1,6 @@
-/** A cluster of real processes that lives for hours, and what each member has, read by itself. */
+/**
+ * A long-running cluster of real processes, and dumps of each member's local data.
+ */
 @NullMarked
 package turtlelab.node.night.cluster;
 

@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
-/** All chance of one sequence, from its seed. */
+/**
+ * The seeded source of randomness for one request sequence.
+ */
 final class Dice {
     private final SplittableRandom random;
 
@@ -13,7 +15,9 @@ final class Dice {
         this.random = new SplittableRandom(seed);
     }
 
-    /** From 0 on. */
+    /**
+ * A number from 0, inclusive, to the bound, exclusive.
+ */
     int below(int bound) {
         return random.nextInt(bound);
     }
@@ -26,7 +30,9 @@ final class Dice {
         return choices[below(choices.length)];
     }
 
-    /** A revision or index near that of the moment, mostly before it. */
+    /**
+ * A revision or index near the current one, usually before it.
+ */
     String nearNow() {
         return "@%+d".formatted(2 - below(9));
     }
@@ -35,7 +41,9 @@ final class Dice {
         return new Fields();
     }
 
-    /** The fields of one message or query, each there by its own chance. */
+    /**
+ * The fields of a message or query, each included with its own probability.
+ */
     final class Fields {
         private final List<Field> fields = new ArrayList<>();
 

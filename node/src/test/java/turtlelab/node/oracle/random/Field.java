@@ -8,10 +8,14 @@ import java.util.stream.Stream;
 sealed interface Field {
     String text();
 
-    /** Itself with one inner field less, in every way. */
+    /**
+ * All variants with one inner field removed.
+ */
     Stream<Field> simpler();
 
-    /** Words that stay together. */
+    /**
+ * Text that cannot be shrunk.
+ */
     record Plain(String text) implements Field {
         @Override
         public Stream<Field> simpler() {

@@ -1,8 +1,7 @@
 package turtlelab.node.oracle.random;
 
 /**
- * Reads, writes and transactions of v3 on a few keys, so that they meet, with a little bad input.
- * What {@code docs/differences-from-etcd.md} explains is left out.
+ * A generator of v3 reads, writes and transactions on a few keys, so that they conflict, with some invalid input. It avoids the cases in {@code docs/differences-from-etcd.md}.
  */
 final class KvRequests {
     private static final String OPEN_END = "\\000";
@@ -11,9 +10,8 @@ final class KvRequests {
     private final Dice dice;
 
     /**
-     * A request has deletions without an end, or puts that keep something of their key. Both in one
-     * transaction can end etcd.
-     */
+ * A request has either open-ended deletes or puts that keep the value or lease. Both in one transaction can crash etcd.
+ */
     private final boolean deletesOpenly;
 
     /** For one request. */
@@ -62,7 +60,9 @@ final class KvRequests {
         return key().maybe(60, "range_end: \"" + end + "\"");
     }
 
-    /** One of three; who has granted them is a matter of chance. */
+    /**
+ * One of three lease IDs, which may or may not have been granted.
+ */
     int lease() {
         return 1 + dice.below(Side.LEASES);
     }

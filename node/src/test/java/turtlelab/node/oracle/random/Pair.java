@@ -3,8 +3,7 @@ package turtlelab.node.oracle.random;
 import java.util.List;
 
 /**
- * A real etcd and a turtled that play many sequences. To start them anew for each would take too
- * long, so they are emptied and brought to the same revision instead, whatever the last one did.
+ * A real etcd and a turtled that run many sequences. Restarting them for each would be too slow, so they are emptied and brought to the same revision instead.
  */
 final class Pair {
     private static final String PUT = "key: \"z\"";
@@ -49,7 +48,9 @@ final class Pair {
         }
     }
 
-    /** Leaves an empty directory of which history knows nothing else. */
+    /**
+ * Leaves an empty directory with no other history.
+ */
     private void levelV2(String folder) throws Exception {
         long level = Math.max(etcd.v2Index(), turtled.v2Index());
         for (var side : List.of(etcd, turtled)) {

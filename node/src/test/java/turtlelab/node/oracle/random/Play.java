@@ -7,14 +7,20 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Pattern;
 
-/** One sequence, said to both servers request by request until they differ. Used once. */
+/**
+ * One run of a sequence against both servers, until their responses differ. Single use.
+ */
 final class Play implements AutoCloseable {
     private static final Pattern NEAR_NOW = Pattern.compile("@([+-]\\d+)");
 
-    /** For what one server has told and the other has not yet. */
+    /**
+ * How long to wait for events that only one server has sent so far.
+ */
     private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-    /** At the end, for what only one of them may still tell. */
+    /**
+ * How long to wait at the end for extra events from either server.
+ */
     private static final Duration LAST_WORD = Duration.ofMillis(30);
 
     private static final Duration BETWEEN_LOOKS = Duration.ofMillis(5);
@@ -31,11 +37,10 @@ final class Play implements AutoCloseable {
     private boolean isWatched;
 
     /**
-     * How it went.
-     *
-     * @param played how many requests were said
-     * @param text these, and the two answers that differ
-     */
+ * The result.
+ * @param played the number of requests sent
+ * @param text those requests and the two differing responses
+ */
     record Report(boolean differs, int played, String text) {}
 
     /**
@@ -112,7 +117,7 @@ final class Play implements AutoCloseable {
         isWatched = true;
         etcdsStream.send(body);
         turtledsStream.send(body);
-        // etcd reads the past ten times a second; a compaction before that would end the watch.
+        // etcd syncs watchers ten times a second; a compaction before that would cancel the watch.
         return watchesHearAlike() && (!body.contains("start_revision") || soon(etcd::hasCaughtUp));
     }
 

@@ -25,7 +25,9 @@ class RandomRequestsTest {
     private static final long SEEDS = Long.getLong("random.seeds", Thorough.times(2, 12));
     private static final Duration LONGEST_SHRINKING = Duration.ofMinutes(2);
 
-    /** One member elects itself sooner so. */
+    /**
+ * Makes a single member elect itself sooner.
+ */
     private static final String[] QUICK = {"--heartbeat-interval=20", "--election-timeout=200"};
 
     private static final Closer OPENED = new Closer();

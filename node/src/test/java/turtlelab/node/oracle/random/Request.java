@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One step of a sequence. {@code @-2} in it stands for the revision or v2 index of the moment less
- * two, so that it keeps its sense when steps before it are left out.
- *
+ * One step of a sequence. {@code @-2} in it means the current revision or v2 index minus two, so that it stays meaningful when earlier steps are removed.
  * @param target a call such as {@code KV/Put}, or a method and a v2 key
  */
 record Request(Door door, String target, List<Field> fields) {
-    /** Where it goes. */
+    /**
+ * The API that receives the request.
+ */
     enum Door {
         CALL,
         WATCH_STREAM,
@@ -27,7 +27,9 @@ record Request(Door door, String target, List<Field> fields) {
         return Field.text(fields, door.isV2() ? "&" : " ");
     }
 
-    /** Itself with one field less, in every way. */
+    /**
+ * All variants with one field removed.
+ */
     Stream<Request> simpler() {
         return Shrinker.simpler(fields, Field::simpler).map(it -> new Request(door, target, it));
     }

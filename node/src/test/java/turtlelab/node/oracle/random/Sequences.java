@@ -10,8 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * The sequence of requests that a seed stands for. Nothing in it expires, and what {@code
- * docs/differences-from-etcd.md} explains is left out.
+ * A generator of the request sequence for a seed. Nothing in it expires, and it avoids the cases in {@code docs/differences-from-etcd.md}.
  */
 final class Sequences {
     private static final int LENGTH = 60;
@@ -130,7 +129,9 @@ final class Sequences {
                 .maybe(12, "prevIndex=" + dice.oneOf(dice.nearNow(), "@+0", "0", "x"));
     }
 
-    /** Of the uppermost keys, and into the past only where nothing is hidden below. */
+    /**
+ * Watches a top-level key; from a past index only if no hidden key is below it.
+ */
     private Request v2Watch() {
         var key = dice.oneOf("", "/a", "/b");
         boolean recursive = dice.percent(60);

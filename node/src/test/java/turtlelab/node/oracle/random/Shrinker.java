@@ -7,7 +7,9 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Leaves out of a failing sequence whatever it fails without: requests first, then fields. */
+/**
+ * A shrinker that minimizes a failing sequence: it removes requests first, then fields.
+ */
 final class Shrinker {
     private final Predicate<List<Request>> fails;
 
@@ -27,7 +29,9 @@ final class Shrinker {
         return least;
     }
 
-    /** One pass. Each try takes a play, so it does not begin anew when something could go. */
+    /**
+ * One pass. Each attempt costs a run, so it does not start over after a removal.
+ */
     private List<Request> withoutParts(List<Request> failing) {
         var least = failing;
         int tried = 0;

@@ -12,7 +12,9 @@ import turtlelab.node.http.v2.RawHttp;
 import turtlelab.node.oracle.GrpcParty;
 import turtlelab.node.oracle.Server;
 
-/** One of the two servers. Its answers come without what clocks and Go's maps decide. */
+/**
+ * One of the two compared servers. Its responses omit what depends on clocks or Go's map order.
+ */
 final class Side implements AutoCloseable {
     /** Sequences use the leases from 1 to this. */
     static final int LEASES = 3;
@@ -63,7 +65,9 @@ final class Side implements AutoCloseable {
         return Long.parseLong(Objects.requireNonNull(index));
     }
 
-    /** Whether no watch still reads the past. */
+    /**
+ * Whether all watchers are synced.
+ */
     boolean hasCaughtUp() throws IOException {
         return send("GET", "/metrics").body().contains("mvcc_slow_watcher_total 0\n");
     }

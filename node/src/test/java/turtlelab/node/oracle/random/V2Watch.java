@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** A request that waits for v2 events, and what it has heard. */
+/**
+ * A v2 watch that records its events.
+ */
 final class V2Watch implements AutoCloseable {
     private static final Duration LONGEST = Duration.ofSeconds(20);
 
@@ -23,7 +25,9 @@ final class V2Watch implements AutoCloseable {
         heard.add("status " + status);
     }
 
-    /** Returns with the head of the answer: from then on the server misses nothing. */
+    /**
+ * Returns once the response headers arrive; from then on the watch misses no event.
+ */
     static V2Watch open(HttpClient http, String url) throws IOException, InterruptedException {
         var request = HttpRequest.newBuilder(URI.create(url)).timeout(LONGEST).build();
         var answer = http.send(request, BodyHandlers.ofLines());
@@ -32,7 +36,9 @@ final class V2Watch implements AutoCloseable {
         return watch;
     }
 
-    /** Each event once; etcd tells the end of a directory twice. */
+    /**
+ * The distinct events; etcd reports the removal of a directory twice.
+ */
     List<String> heard() {
         return heard.stream().distinct().toList();
     }

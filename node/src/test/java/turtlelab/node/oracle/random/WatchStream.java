@@ -8,8 +8,7 @@ import java.util.regex.Pattern;
 import turtlelab.node.oracle.Line;
 
 /**
- * A stream of v3 watches, heard as one line for each event, watch by watch. How events are bundled,
- * and which watch is told first, is each server's own business.
+ * A v3 watch stream, recorded as one line per event and grouped by watch. Batching and the order between watches may differ between servers.
  */
 final class WatchStream implements AutoCloseable {
     private static final Pattern ID = Pattern.compile("watch_id: (-?\\d+)");
@@ -28,7 +27,9 @@ final class WatchStream implements AutoCloseable {
         line.send(request);
     }
 
-    /** All there is to hear. Only turtled answers a request for progress behind all of it. */
+    /**
+ * Receives all pending events. Only turtled sends a progress response after all of them.
+ */
     List<String> hearAll() throws Exception {
         line.send("progress_request {}");
         var heard = new ArrayList<Heard>();
@@ -43,7 +44,9 @@ final class WatchStream implements AutoCloseable {
         return inOrder(heard);
     }
 
-    /** Waits for so many lines, and takes what else has come. */
+    /**
+ * Waits for this many lines, and also takes any further ones that have arrived.
+ */
     List<String> hear(int lines, Duration patience) throws InterruptedException {
         var heard = new ArrayList<Heard>();
         while (true) {

@@ -26,7 +26,9 @@ import turtlelab.node.state.auth.Asker;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.tls.PortTls;
 
-/** What one member asks the leader about leases, and what it is answered. */
+/**
+ * Tests lease requests that are forwarded to the leader.
+ */
 class LeaseCallsTest {
     private final FakeReplica replica = new FakeReplica();
     private final Lessor lessor = LonelyLessor.of(replica);

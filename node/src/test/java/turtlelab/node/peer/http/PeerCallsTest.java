@@ -27,7 +27,9 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.tls.PortTls;
 
-/** Both ends of the peer port's HTTP side. */
+/**
+ * Tests the HTTP client and routes of the peer port together.
+ */
 final class PeerCallsTest {
     private final FakeReplica replica = new FakeReplica();
     private final PeerCalls calls = new PeerCalls(PortTls.NONE, Duration.ofSeconds(30));
@@ -76,7 +78,9 @@ final class PeerCallsTest {
         assertThat(calls.ask(List.of())).isEmpty();
     }
 
-    /** A wiped node that took the others for dead would vote as if it remembered. */
+    /**
+ * A wiped node that assumed the others were down would vote as if it still had its state.
+ */
     @Test
     void aBusyMemberIsStillHeard() {
         busyFor = Duration.ofMillis(2_500);
@@ -87,7 +91,7 @@ final class PeerCallsTest {
     void whoAnswersIsHeardWhileAnotherIsSilent() throws IOException {
         try (var silent = new ServerSocket(0, 1, InetAddress.getByName("127.8.40.1"))) {
             var other = HttpUrl.parse("http://127.8.40.1:" + silent.getLocalPort());
-            assertThat(calls.ask(List.of(url()))).isPresent(); // The first question takes longer.
+            assertThat(calls.ask(List.of(url()))).isPresent(); // The first request is slower.
             assertThat(supplyAsync(() -> calls.ask(List.of(other, url()))))
                     .succeedsWithin(Duration.ofSeconds(6))
                     .matches(Optional::isPresent);

@@ -8,18 +8,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Many clients of one node. They remember how they were refused and what was acknowledged. */
+/**
+ * A load of many clients on one node, which records rejections and acknowledged writes.
+ */
 public interface Load {
-    /** Begins nothing new after so long, and returns when every request has its answer. */
+    /**
+ * Sends requests for this long, then waits for all responses.
+ */
     void play(InetSocketAddress node, Duration time) throws Exception;
 
-    /** What was done and is still to be found on the node; empty when all of it is. */
+    /**
+ * The acknowledged writes that are missing on the node.
+ */
     List<String> missing(ManagedChannel node);
 
     /** How often each reason was given. */
     Refusals refusals();
 
-    /** By their words. */
+    /**
+ * Counts of rejections by message.
+ */
     final class Refusals {
         private final Map<String, Integer> times = new TreeMap<>();
 
@@ -33,8 +41,8 @@ public interface Load {
         }
 
         /**
-         * Those that are no reason of the node's own: a connection was lost, or nobody answered.
-         */
+ * The failures that the node did not report itself: lost connections and timeouts.
+ */
         public synchronized List<String> withoutReason() {
             return times.keySet().stream()
                     .filter(words -> !words.contains("etcdserver: "))

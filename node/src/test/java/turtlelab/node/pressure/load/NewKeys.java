@@ -16,7 +16,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import turtlelab.node.base.Time;
 
-/** Ever more keys, by the hundred, until the node takes no more. */
+/**
+ * A load that creates keys, a hundred at a time, until the node rejects them.
+ */
 public final class NewKeys implements Load {
     private static final int WRITERS = 16;
     private static final int AT_ONCE = 100;

@@ -18,7 +18,9 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** Ever more watches over one stream, each of another key, until they are refused. */
+/**
+ * A load that opens watches on distinct keys over one stream until they are rejected.
+ */
 public final class Watchers implements Load {
     private static final int MOST = 400_000;
     private static final ByteString KEY = ByteString.copyFromUtf8("watched-0");
@@ -85,7 +87,7 @@ public final class Watchers implements Load {
 
         @Override
         public void onError(Throwable failure) {
-            if (told.getCount() > 0) { // Else it is we who go.
+            if (told.getCount() > 0) { // Otherwise we closed the stream.
                 refusals.add(failure);
                 refused.countDown();
             }

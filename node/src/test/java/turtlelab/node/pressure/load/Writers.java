@@ -21,7 +21,9 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import turtlelab.node.base.Time;
 
-/** Each writes one key again and again, over a connection of its own. */
+/**
+ * A load of clients that each overwrite one key repeatedly, on their own connection.
+ */
 public final class Writers implements Load {
     private static final int PATIENCE_SECONDS = 60;
 
@@ -30,7 +32,9 @@ public final class Writers implements Load {
     private final Map<Integer, Long> acknowledged = new ConcurrentHashMap<>();
     private final Refusals refusals = new Refusals();
 
-    /** So many, whose values are so long. */
+    /**
+ * Creates this many writers with values of this size.
+ */
     public Writers(int count, int valueBytes) {
         this.count = count;
         this.padding = ByteString.copyFrom(new byte[valueBytes]);

@@ -1,4 +1,6 @@
-/** What many clients at once may do to a node, and what it owes them afterwards. */
+/**
+ * Concurrent client loads for stress tests, and the checks that follow them.
+ */
 @NullMarked
 package turtlelab.node.pressure.load;
 

@@ -20,7 +20,9 @@ import turtlelab.node.state.kv.index.KeyMemory;
 import turtlelab.node.storage.ImageReader;
 import turtlelab.node.storage.Storage;
 
-/** What keys may take of the memory; how much the file may hold is told by UpkeepTest. */
+/**
+ * Tests of the key memory limit. The file quota is covered by the replica's maintenance tests.
+ */
 class SpaceGuardTest {
     private static final MemberId SELF = new MemberId(1);
     private static final RaisedAlarm ALARM = new RaisedAlarm(SELF, Alarm.NOSPACE);
@@ -53,7 +55,9 @@ class SpaceGuardTest {
         assertThat(fill()).as("all but what was deleted last is forgotten").isEqualTo(keys - 1);
     }
 
-    /** A compaction keeps what was deleted in its very revision. */
+    /**
+ * A compaction keeps keys deleted at exactly its revision.
+ */
     @Test
     void whoDeletesEverythingAtOnceCompactsAndGoesOnUntilAllIsForgotten() {
         var keys = fill();
@@ -140,7 +144,9 @@ class SpaceGuardTest {
         return new Command.Write(operation);
     }
 
-    /** A replica that is nothing but its state. */
+    /**
+ * A fake replica that has only a state.
+ */
     private final class OneState implements Inside {
         @Override
         public State state() {

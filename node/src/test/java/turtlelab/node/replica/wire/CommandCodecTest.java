@@ -116,7 +116,7 @@ class CommandCodecTest {
     void aNewerFormIsNotGuessedAt() {
         assertThatThrownBy(() -> CommandCodec.decode(Bytes.wrap(new byte[] {2, 0, 0})))
                 .isInstanceOf(MalformedCommand.class)
-                .hasMessageContaining("form 2");
+                .hasMessageContaining("format 2");
     }
 
     @Test

@@ -116,7 +116,9 @@ final class BrokenState {
         }
     }
 
-    /** Installs before it looks. */
+    /**
+ * An applier that installs a snapshot without checking it.
+ */
     private record InstallsAnything(ApplyWork work) implements NodeBugs.Applying {
         InstallsAnything(StateMachine machine, StateMachine.AppliedState start) {
             this(new ApplyWork(machine, start));

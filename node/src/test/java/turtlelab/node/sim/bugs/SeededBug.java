@@ -26,7 +26,9 @@ import turtlelab.node.sim.Plan.Aftermath;
 import turtlelab.node.sim.Seeds;
 import turtlelab.node.sim.check.Violation.Promise;
 
-/** Deliberately broken variants of the node, and the promises that each of them breaks. */
+/**
+ * Deliberately broken variants of the node, and the invariants that each violates.
+ */
 enum SeededBug {
     ACKNOWLEDGES_BEFORE_SYNC(
             BrokenRules.acknowledgesBeforeSync(),
@@ -91,7 +93,9 @@ enum SeededBug {
         return Seeds.run(plan(Plan.of(chance)), chance, nodes, false);
     }
 
-    /** The plan under which it shows soonest; most show under any. */
+    /**
+ * The plan that exposes the bug soonest; most show under any.
+ */
     private Plan plan(Plan plan) {
         return switch (this) {
             case NO_STICKINESS -> plan.with(Aftermath.BRIDGE);

@@ -14,7 +14,9 @@ import turtlelab.join.base.Thorough;
 import turtlelab.node.base.Time;
 import turtlelab.node.sim.check.Violation.Promise;
 
-/** The simulator must convict every seeded bug, and of a promise that this bug breaks. */
+/**
+ * The simulator must detect every seeded bug, through an invariant that the bug violates.
+ */
 class SeededBugsTest {
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Map<SeededBug, Conviction> CONVICTIONS = new ConcurrentSkipListMap<>();

@@ -13,8 +13,7 @@ import turtlelab.node.sim.Seeds;
 import turtlelab.node.sim.member.Members;
 
 /**
- * The simulator as a judge of a node that has a bug in its own classes: looks at one seed after the
- * other until one shows it. Nobody runs this by itself; without a bug that is SimulationTest's.
+ * A simulator run for mutation testing: tries seeds until one exposes the bug planted in the node's classes. It is not run on its own; SimulationTest covers the unmodified node.
  */
 class Trial {
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -1,4 +1,6 @@
-/** Deliberately broken nodes, each of which the simulator must convict. */
+/**
+ * Deliberately broken nodes, each of which the simulator must detect.
+ */
 @NullMarked
 package turtlelab.node.sim.bugs;
 

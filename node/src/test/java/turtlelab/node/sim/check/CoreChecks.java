@@ -5,11 +5,15 @@ import turtlelab.node.consensus.Message;
 import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.sim.check.Violation.Promise;
 
-/** What can be seen on one node's core and on what it says. */
+/**
+ * Invariant checks on one node's Raft core and its outgoing messages.
+ */
 public final class CoreChecks {
     private CoreChecks() {}
 
-    /** Membership in force, and changes under way. */
+    /**
+ * Checks the effective membership and pending changes.
+ */
     public static void check(EngineLoop engine, Ledger ledger) {
         var status = engine.status();
         ledger.checkMembership(status.self(), status.appliedIndex(), status.membership());
@@ -29,7 +33,9 @@ public final class CoreChecks {
         }
     }
 
-    /** A node begins to ask for votes: the members it would ask must be the newest it knows of. */
+    /**
+ * A node that starts a campaign must use the newest membership it knows.
+ */
     public static void checkCampaign(EngineLoop engine) {
         var status = engine.status();
         for (long i = status.appliedIndex() + 1; i <= status.commitIndex(); i++) {
@@ -59,7 +65,9 @@ public final class CoreChecks {
         }
     }
 
-    /** Who votes, and who asks for votes. */
+    /**
+ * Checks which nodes grant and request votes.
+ */
     public static void check(EngineLoop engine, Message message, Ledger ledger) {
         switch (message) {
             case Message.VoteRequest request -> {

@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * How often each fault bit. A batch of seeds in which one never did has proved nothing about it.
+ * Counters of how often each fault had an effect. A batch of seeds with a zero count is inconclusive for that fault.
  */
 public final class Evidence {
     private final Map<Fact, Long> counts = new EnumMap<>(Fact.class);
@@ -77,12 +77,14 @@ public final class Evidence {
         WRITES_UNKNOWN,
         READS_AT_LEADER,
         READS_AT_FOLLOWER,
-        // Of whole members alone.
+        // Only with full members.
         ENDS_IN_THE_STATES_FILE,
         DEFRAGMENTATIONS,
         IMAGES_TAKEN;
 
-        /** What happens to nodes whose state is nothing but registers. */
+        /**
+ * The events that can occur on register-only nodes.
+ */
         public static Set<Fact> ofCore() {
             return EnumSet.range(LEADERS, READS_AT_FOLLOWER);
         }

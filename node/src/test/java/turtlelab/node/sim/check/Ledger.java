@@ -19,8 +19,7 @@ import turtlelab.node.sim.check.Evidence.Fact;
 import turtlelab.node.sim.check.Violation.Promise;
 
 /**
- * What the cluster as a whole has agreed on, known to the simulator alone. Whoever applies an entry
- * first writes it in; everybody else must agree with it.
+ * The simulator's model of the committed log. The first node to apply an entry records it; all others must match.
  */
 public final class Ledger {
     private final Evidence evidence;
@@ -38,7 +37,9 @@ public final class Ledger {
         return pages.size() - 1L;
     }
 
-    /** As of everything that anybody has applied. */
+    /**
+ * The membership at the highest index that any node has applied.
+ */
     public Membership membership() {
         return pages.getLast().membership();
     }
@@ -51,7 +52,9 @@ public final class Ledger {
         return index <= lastIndex() ? page(index).hash() : -1;
     }
 
-    /** A node won an election; the log tells the terms of its entries. */
+    /**
+ * Records an election win, with the terms of the winner's log.
+ */
     public void leads(MemberId node, long term, TermLog log) {
         var other = leaders.putIfAbsent(term, node);
         if (other != null && !other.equals(node)) {
@@ -76,7 +79,9 @@ public final class Ledger {
         }
     }
 
-    /** A node gives its vote in a term, to itself by asking for others'. */
+    /**
+ * Records a vote in a term; a candidate votes for itself.
+ */
     public void votes(MemberId node, long term, MemberId candidate) {
         var other = votes.putIfAbsent(new LogPosition(node.value(), term), candidate);
         if (other != null && !other.equals(candidate)) {
@@ -90,7 +95,9 @@ public final class Ledger {
         }
     }
 
-    /** An entry stands in somebody's log behind one of a term. */
+    /**
+ * Records that a node logged an entry after one of the given term.
+ */
     public void logged(MemberId node, Entry entry, long previousTerm) {
         var digest = Trace.mix(digest(entry), previousTerm);
         var known = positions.putIfAbsent(entry.position(), digest);
@@ -100,7 +107,9 @@ public final class Ledger {
         }
     }
 
-    /** A node applied an entry; a change comes with what the node believes it led to. */
+    /**
+ * Records an applied entry; a membership change comes with the node's resulting membership.
+ */
     public void applied(
             MemberId node, Entry entry, long nodeTerm, @Nullable Change change, long hash) {
         if (entry.index() > lastIndex() + 1) {
@@ -126,10 +135,9 @@ public final class Ledger {
     }
 
     /**
-     * A cluster is founded: everybody agrees on that from the start.
-     *
-     * @return who belongs to it
-     */
+ * Records the bootstrap entries, which are committed from the start.
+ * @return the initial membership
+ */
     public Membership founded(MemberId node, List<Entry> entries, Collection<Peer> founders) {
         var peers = founders.stream().sorted(Comparator.comparing(Peer::id)).toList();
         var membership = Membership.EMPTY;
@@ -198,7 +206,9 @@ public final class Ledger {
         return entry.kind().name().hashCode() + 31L * entry.data().hashCode() + 1;
     }
 
-    /** A change and the membership that the node says is in force after it. */
+    /**
+ * A change and the membership that the node reports after it.
+ */
     public record Change(MembershipChange change, Optional<?> refusal, Membership led) {}
 
     /**

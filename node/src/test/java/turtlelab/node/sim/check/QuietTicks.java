@@ -4,7 +4,9 @@ import java.util.function.Consumer;
 import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.sim.check.Violation.Promise;
 
-/** A real node sleeps through the ticks before its next duty, so none of them may do anything. */
+/**
+ * A check that ticks before the next due timer have no effect, since a real node sleeps through them.
+ */
 public final class QuietTicks {
     private long deeds;
 
@@ -13,12 +15,16 @@ public final class QuietTicks {
         deeds++;
     }
 
-    /** A port of the engine, each use of which is a deed. */
+    /**
+ * Wraps a port of the engine so that each use counts as an effect.
+ */
     public <T> Consumer<T> watching(Consumer<T> port) {
         return port.andThen(_ -> acted());
     }
 
-    /** Holds the engine to what it says before a tick. */
+    /**
+ * Checks that a tick which the engine declared idle has no effect.
+ */
     public void check(EngineLoop engine, Runnable tick) {
         int toDuty = engine.ticksToDuty();
         long before = deeds;

@@ -4,7 +4,9 @@ import java.time.Instant;
 import java.util.PriorityQueue;
 import turtlelab.node.base.Time;
 
-/** Virtual time: what is to happen, in order of time and, at the same moment, of arrival. */
+/**
+ * A virtual clock with an event queue, ordered by time and then by insertion.
+ */
 public final class Scheduler implements Time {
     public static final long MILLI = 1_000_000;
 
@@ -16,7 +18,9 @@ public final class Scheduler implements Time {
         events.add(new Event(now + nanos, sequence++, action));
     }
 
-    /** Runs everything due up to a moment, and makes that the present. */
+    /**
+ * Runs all events due up to a time, and advances the clock to it.
+ */
     public void runUntil(long nanos) {
         for (var next = events.peek(); next != null && next.at <= nanos; next = events.peek()) {
             events.remove();

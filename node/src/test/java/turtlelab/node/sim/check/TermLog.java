@@ -34,7 +34,9 @@ public final class TermLog {
         terms.add(position.term());
     }
 
-    /** Puts an entry in its place; returns how many that cuts off. */
+    /**
+ * Stores an entry at its index; returns how many entries that truncates.
+ */
     int put(Entry entry) {
         var at = (int) (entry.index() - start);
         var cut = terms.size() - at;

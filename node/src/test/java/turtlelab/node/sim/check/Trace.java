@@ -6,8 +6,7 @@ import java.util.List;
 import turtlelab.node.consensus.Message;
 
 /**
- * What happened, as one number that two runs of a seed must share, and in words when somebody wants
- * to read them.
+ * The events of a run, as a hash that two runs of a seed must share, and optionally as text.
  */
 public final class Trace {
     private static final int KEPT = Integer.getInteger("sim.words", 150);
@@ -35,7 +34,9 @@ public final class Trace {
         }
     }
 
-    /** Notes that a message arrives; heartbeats are not worth words. */
+    /**
+ * Records a delivered message; heartbeats are left out of the text.
+ */
     public void arrives(Message message) {
         var route = message.from().value() << 8 | message.to().value();
         hash = mix(hash ^ scheduler.nanos(), message.term() << 16 ^ route);

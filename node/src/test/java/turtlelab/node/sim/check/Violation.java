@@ -1,6 +1,8 @@
 package turtlelab.node.sim.check;
 
-/** A promise was broken. The kind says which; a seeded bug must be convicted of its own. */
+/**
+ * A violated invariant. A seeded bug must be detected through one that it is expected to violate.
+ */
 public final class Violation extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
@@ -16,7 +18,9 @@ public final class Violation extends RuntimeException {
         return promise;
     }
 
-    /** What is checked all the time. */
+    /**
+ * The invariants that are checked continuously.
+ */
     public enum Promise {
         /** At most one leader in each term. */
         ONE_LEADER,
@@ -26,33 +30,45 @@ public final class Violation extends RuntimeException {
         LEADER_COMPLETENESS,
         /** A leader commits by counting only entries of its own term. */
         OWN_TERM_COUNTED,
-        /** What was committed at an index is what everybody applies there. */
+        /**
+ * Every node applies the committed entry at each index.
+ */
         COMMITTED_STAYS,
         /** Entries are applied in order and once, and never go back. */
         APPLY_IN_ORDER,
         /** Equal state at equal applied index. */
         EQUAL_STATE,
-        /** An answer is never older than what was answered before the question. */
+        /**
+ * A response is never older than one that completed before its request.
+ */
         LINEARIZABLE,
         /** Term and vote, once synced, are never forgotten. */
         VOTE_REMEMBERED,
-        /** Nothing is said in a term that a loss of power would take back. */
+        /**
+ * No message is sent in a term that is not yet durable.
+ */
         TERM_DURABLE,
         /** Entries, once synced, are found again. */
         LOG_DURABLE,
-        /** Everybody has the membership of his applied index; quorums of neighbours overlap. */
+        /**
+ * Each node has the membership of its applied index; quorums of consecutive memberships overlap.
+ */
         MEMBERSHIP,
         /** A leader has one membership change under way at most. */
         ONE_CHANGE,
         /** Only voters campaign, and none that has yet to apply a committed change of members. */
         VOTERS_ONLY,
-        /** A tick that a node may sleep through does nothing but count. */
+        /**
+ * A tick that a node may sleep through only advances counters.
+ */
         QUIET_TICKS,
         /** A node that should run stops, or throws. */
         NODE_STOPPED,
         /** With a healed quorum, writes and reads succeed within a bounded time. */
         LIVENESS,
-        /** Once there is a leader whom a quorum hears, he stays. */
+        /**
+ * A leader that reaches a quorum stays leader.
+ */
         STABLE_LEADER
     }
 }

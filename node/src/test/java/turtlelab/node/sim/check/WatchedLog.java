@@ -15,8 +15,7 @@ import turtlelab.node.sim.check.Evidence.Fact;
 import turtlelab.node.sim.check.Violation.Promise;
 
 /**
- * Looks over the shoulder of a log: what is written must match, what was synced must be found
- * again.
+ * A log store wrapper that checks log matching on writes, and that synced data is recovered.
  */
 public final class WatchedLog implements LogStore {
     private final LogStore log;
@@ -74,7 +73,9 @@ public final class WatchedLog implements LogStore {
         log.close();
     }
 
-    /** What the simulator knows of one node's log; outlives the node's crashes. */
+    /**
+ * The simulator's model of one node's log; it outlives crashes.
+ */
     public static final class Memory {
         private final MemberId node;
         private final Ledger ledger;
@@ -94,7 +95,9 @@ public final class WatchedLog implements LogStore {
             return terms;
         }
 
-        /** The node says something in its own term. */
+        /**
+ * Checks a message that the node sends in its own term.
+ */
         public void speaks(Message message) {
             var asksForLater =
                     message instanceof Message.PreVoteRequest
@@ -143,7 +146,9 @@ public final class WatchedLog implements LogStore {
             untouched = terms.last();
         }
 
-        /** All that is on the disk, although a start holds the newest entries only. */
+        /**
+ * All entries on disk, although recovery loads only the newest.
+ */
         private Recovered whole(LogStore log, Recovered newest) throws IOException {
             var entries = new ArrayList<Entry>();
             log.replay(1, entries::add);

@@ -1,4 +1,6 @@
 package turtlelab.node.sim.check;
 
-/** What everybody in one run shares. */
+/**
+ * The objects that all parts of one run share.
+ */
 public record World(Scheduler scheduler, Trace trace, Evidence evidence, Ledger ledger) {}

@@ -1,4 +1,6 @@
-/** What must hold at every moment, the virtual time it holds in, and the trace of what happened. */
+/**
+ * The simulator's invariant checks, virtual clock and trace.
+ */
 @NullMarked
 package turtlelab.node.sim.check;
 

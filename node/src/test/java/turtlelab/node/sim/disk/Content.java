@@ -3,7 +3,9 @@ package turtlelab.node.sim.disk;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
-/** Bytes that grow when something is written behind their end; zeros are in between. */
+/**
+ * A byte array that grows on writes past its end; gaps are filled with zeros.
+ */
 final class Content {
     private byte[] bytes;
     private int size;

@@ -2,7 +2,9 @@ package turtlelab.node.sim.disk;
 
 import java.io.IOException;
 
-/** What may go wrong with a disk operation: it may throw, and is then not done. */
+/**
+ * A hook before each disk operation. If it throws, the operation is not performed.
+ */
 @FunctionalInterface
 public interface DiskFaults {
     DiskFaults NONE = _ -> {};

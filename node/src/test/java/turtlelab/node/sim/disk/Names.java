@@ -11,17 +11,17 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which files a folder has, on a disk with a page cache: of the changes since the last sync a loss
- * of power takes any.
- *
- * @param <F> a file, however it is kept
+ * The entries of a directory behind a page cache: a power loss drops any of the changes since the last sync.
+ * @param <F> the file type
  */
 final class Names<F> {
     private final List<Change<F>> unsynced = new ArrayList<>();
     private final Map<String, F> durable = new TreeMap<>();
     private final Map<String, F> cached = new TreeMap<>();
 
-    /** A file gets a name, or another one; without a file the name is gone. */
+    /**
+ * A create or rename; without a file, a delete.
+ */
     private record Change<F>(String from, String to, @Nullable F file) {
         void in(Map<String, F> names) {
             names.remove(from);
@@ -69,7 +69,9 @@ final class Names<F> {
         unsynced.clear();
     }
 
-    /** Forgets some of what was not synced, and has each file that is left do so too. */
+    /**
+ * Drops some unsynced changes, in the directory and in each remaining file.
+ */
     void losePower(RandomGenerator chance, Consumer<F> forget) {
         for (var change : unsynced) {
             if (chance.nextBoolean()) {
@@ -88,19 +90,25 @@ final class Names<F> {
         cached.clear();
     }
 
-    /** Puts a file there behind everybody's back, durably. */
+    /**
+ * Adds a file durably, bypassing the cache.
+ */
     void plant(String name, F file) {
         cached.put(name, file);
         durable.put(name, file);
     }
 
-    /** Takes one away behind everybody's back, durably. */
+    /**
+ * Removes a file durably, bypassing the cache.
+ */
     void lose(String name) {
         cached.remove(name);
         durable.remove(name);
     }
 
-    /** The same names for copies of the files. */
+    /**
+ * A directory with copies of the files.
+ */
     Names<F> copy(UnaryOperator<F> copying) {
         var copies = new IdentityHashMap<F, F>();
         UnaryOperator<F> once = file -> copies.computeIfAbsent(file, copying);

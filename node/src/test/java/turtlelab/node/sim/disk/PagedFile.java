@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/** What a file that can grow holds: as the page cache shows it, and as the platter has it. */
+/**
+ * The content of a growable file, both in the page cache and on disk.
+ */
 final class PagedFile {
     static final int NOBODY = -1;
     private static final int SECTOR = 512;
@@ -83,7 +85,9 @@ final class PagedFile {
         }
     }
 
-    /** Changes in order up to one that stopped in the middle. */
+    /**
+ * Keeps a prefix of the changes, the last of them torn.
+ */
     private void keepTorn(RandomGenerator chance) {
         var torn = chance.nextInt(unsynced.size());
         unsynced.subList(0, torn).forEach(this::keep);

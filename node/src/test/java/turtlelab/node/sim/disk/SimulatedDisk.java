@@ -22,7 +22,9 @@ public final class SimulatedDisk {
         this.faults = faults;
     }
 
-    /** Opens the directory for a new process; handles of earlier ones are dead. */
+    /**
+ * Opens the directory for a new process and invalidates earlier handles.
+ */
     public LogDirectory open() {
         syncFails = false;
         return new Handle(++holder);
@@ -33,18 +35,24 @@ public final class SimulatedDisk {
         syncFails = true;
     }
 
-    /** The process ends; the page cache lives on. */
+    /**
+ * Kills the process; the page cache survives.
+ */
     public void kill() {
         holder++;
     }
 
-    /** The power goes: what was not synced is lost in part. */
+    /**
+ * Simulates a power loss, which drops part of the unsynced data.
+ */
     public void losePower(RandomGenerator chance) {
         kill();
         names.losePower(chance, file -> file.losePower(chance));
     }
 
-    /** Everything is gone: a new, empty disk. */
+    /**
+ * Replaces the disk with an empty one.
+ */
     public void wipe() {
         kill();
         names.wipe();
@@ -58,12 +66,16 @@ public final class SimulatedDisk {
         return names.file(name).bytes().clone();
     }
 
-    /** Changes a file behind everybody's back. */
+    /**
+ * Overwrites a file, bypassing the cache.
+ */
     public void overwrite(String name, byte[] bytes) {
         names.file(name).overwrite(bytes);
     }
 
-    /** Flips a bit somewhere in what was written to a file whose name ends so. */
+    /**
+ * Flips a random bit in the written part of a file with this suffix.
+ */
     public void rot(String ending, RandomGenerator how) {
         var candidates = files().stream().filter(name -> name.endsWith(ending)).toList();
         var file = candidates.get(how.nextInt(candidates.size()));

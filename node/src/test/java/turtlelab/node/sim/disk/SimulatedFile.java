@@ -8,7 +8,9 @@ import java.util.random.RandomGenerator;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.consensus.log.LogFile;
 
-/** A file as the page cache shows it, and as the platter has it. */
+/**
+ * The content of a file, both in the page cache and on disk.
+ */
 final class SimulatedFile {
     private static final int SECTOR = 512;
 
@@ -46,7 +48,9 @@ final class SimulatedFile {
         cached = durable.clone();
     }
 
-    /** Writes in order up to one that stopped in the middle. */
+    /**
+ * Keeps a prefix of the writes, the last of them torn.
+ */
     private void keepTorn(RandomGenerator chance) {
         var torn = chance.nextInt(unsynced.size());
         unsynced.subList(0, torn).forEach(this::keep);
@@ -105,7 +109,9 @@ final class SimulatedFile {
             into.put(cached, (int) position, length);
         }
 
-        /** A failed sync forgets what was to be written, as Linux does: the next one succeeds. */
+        /**
+ * A failed sync drops the dirty pages, as on Linux, so the next one succeeds.
+ */
         @Override
         public void force() throws IOException {
             try {

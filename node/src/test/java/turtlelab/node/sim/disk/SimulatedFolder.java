@@ -8,13 +8,7 @@ import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * The folder of a member's state on a disk with a page cache, without a thread, a clock or chance
- * of its own. What {@link SimulatedDisk} is to the log, this is to the state: here files grow and
- * are cut.
- *
- * <p>A process that is killed leaves everything it wrote. A loss of power takes part of what was
- * not synced: sectors of writes in any combination, the last one torn in mid-sector, sizes as they
- * were at some moment; names in any combination.
+ * A member's state directory on a disk with a page cache, with no thread, clock or randomness of its own. It is the state's counterpart of {@link SimulatedDisk}; its files can grow and be truncated. <p>All writes survive a kill. A power loss drops part of the unsynced data: any sectors of any writes, the last write torn in mid-sector, sizes as of some earlier moment, and any directory changes.
  */
 public final class SimulatedFolder {
     private final Names<PagedFile> names;
@@ -22,7 +16,9 @@ public final class SimulatedFolder {
     private @Nullable RandomGenerator tearing;
     private int process;
 
-    /** An empty one. */
+    /**
+ * Creates an empty folder.
+ */
     public SimulatedFolder() {
         this(new Names<>());
     }
@@ -32,43 +28,53 @@ public final class SimulatedFolder {
     }
 
     /**
-     * Called before each write, sync, truncation, creation, renaming and removal: "write state.mv".
-     * It may throw (a full disk, an error), {@link #kill} or {@link #losePower}: then the operation
-     * is not done, and a process that was ended gets nothing but exceptions.
-     */
+ * Called before each write, sync, truncate, create, rename and delete, as in "write state.mv". If it throws (full disk, I/O error) or calls {@link #kill} or {@link #losePower}, the operation is not performed. All later operations of a killed process throw.
+ */
     public void setFaults(DiskFaults faults) {
         this.faults = faults;
     }
 
-    /** From now on writes that fail, or in which the process is ended, are done in part. */
+    /**
+ * From now on, writes that fail or are interrupted by a crash are partly performed.
+ */
     public void tearWrites(RandomGenerator chance) {
         this.tearing = chance;
     }
 
-    /** Opens the folder for a new process; handles of earlier ones are dead. */
+    /**
+ * Opens the folder for a new process and invalidates earlier handles.
+ */
     public StateFolder open() {
         return new Handle(++process);
     }
 
-    /** The process ends; what it wrote is there. */
+    /**
+ * Kills the process; its writes survive.
+ */
     public void kill() {
         process++;
     }
 
-    /** The power goes: what was not synced is lost in part. */
+    /**
+ * Simulates a power loss, which drops part of the unsynced data.
+ */
     public void losePower(RandomGenerator chance) {
         kill();
         names.losePower(chance, file -> file.losePower(chance));
     }
 
-    /** The same disk once more, as it is now: what happens to one does not happen to the other. */
+    /**
+ * An independent copy of the disk in its current state.
+ */
     public SimulatedFolder copy() {
         var copy = new SimulatedFolder(names.copy(PagedFile::copy));
         copy.process = process;
         return copy;
     }
 
-    /** Everything is gone: a new, empty disk. */
+    /**
+ * Replaces the disk with an empty one.
+ */
     public void wipe() {
         kill();
         names.wipe();
@@ -82,7 +88,9 @@ public final class SimulatedFolder {
         return names.file(name).bytes();
     }
 
-    /** Puts a file there behind everybody's back, durably. */
+    /**
+ * Adds a file durably, bypassing the cache.
+ */
     public void put(String name, byte[] bytes) {
         names.plant(name, new PagedFile(bytes));
     }

@@ -11,7 +11,9 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
-/** The storage runs on it, and does the same thing for the same seed. */
+/**
+ * Tests that the storage runs deterministically on a simulated folder.
+ */
 class SimulatedFolderTest {
     private static final String FILE = "state.mv";
     private final SimulatedFolder disk = new SimulatedFolder();

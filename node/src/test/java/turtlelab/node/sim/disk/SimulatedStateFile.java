@@ -6,7 +6,9 @@ import java.nio.ByteBuffer;
 import turtlelab.node.storage.files.StateFile;
 import turtlelab.node.storage.files.StateFolder;
 
-/** A file as a process has it open. */
+/**
+ * A process's handle to a simulated state file.
+ */
 final class SimulatedStateFile implements StateFile {
     private final String name;
     private final PagedFile file;
@@ -14,13 +16,17 @@ final class SimulatedStateFile implements StateFile {
     private final Access access;
     private boolean closed;
 
-    /** What the folder says to what a process wants to do. */
+    /**
+ * The folder's checks and faults for a process's operations.
+ */
     interface Access {
         boolean lives(int process);
 
         void before(int process, String operation) throws IOException;
 
-        /** How many bytes a write that fails has written all the same. */
+        /**
+ * How many bytes a failing write still writes.
+ */
         int written(int length);
 
         default void requireLife(int process, String operation) throws IOException {
@@ -78,7 +84,9 @@ final class SimulatedStateFile implements StateFile {
         file.truncate((int) size);
     }
 
-    /** A failed sync forgets what was to be written, as Linux does: the next one succeeds. */
+    /**
+ * A failed sync drops the dirty pages, as on Linux, so the next one succeeds.
+ */
     @Override
     public void sync() throws IOException {
         requireOpen("sync");

@@ -17,9 +17,7 @@ import turtlelab.node.sim.check.World;
 import turtlelab.node.storage.ImageReader;
 
 /**
- * Clients of whole members: they write in every way, read, and look after the members' files. What
- * an answer says must be what the log comes to, and no answer may be older than one that was given
- * before its question.
+ * Clients of full members, which send all kinds of writes, reads and maintenance requests. Each response must match the reference state, and none may be older than one that completed before its request.
  */
 final class Callers extends Clientele {
     private static final int PIECE = 1 << 16;
@@ -77,7 +75,9 @@ final class Callers extends Clientele {
         question.answered(replica.state().appliedIndex());
     }
 
-    /** Has an answer heard when it comes. What is wrong with it must not be lost in its future. */
+    /**
+ * Handles a response outside its future, which would swallow a violation.
+ */
     private <T> void hear(CompletableFuture<T> answer, Consumer<T> ear) {
         var _ =
                 answer.thenAccept(ear)
@@ -100,7 +100,9 @@ final class Callers extends Clientele {
     }
 
     private interface Telling {
-        /** The index that the answer is as of; 0 when there is none. */
+        /**
+ * The log index that the response reflects; 0 if there is none.
+ */
         long index(Outcome outcome);
     }
 
@@ -155,7 +157,9 @@ final class Callers extends Clientele {
         }
     }
 
-    /** What was asked of a node, and the newest index answered to anybody before. */
+    /**
+ * A request to a node, and the highest index in any earlier response.
+ */
     private final class Question {
         private final SimulatedNode node;
         private final long floor;
@@ -169,8 +173,9 @@ final class Callers extends Clientele {
         }
 
         /**
-         * @param index 0 when nobody knows
-         */
+ * 
+ * @param index 0 if unknown
+ */
         void answered(long index) {
             if (over) {
                 return;

@@ -18,8 +18,7 @@ import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
 /**
- * The snapshot of an earlier cluster, from which another one is restored: what it brings is in no
- * entry of the new log.
+ * A snapshot of an earlier cluster, from which another is restored. Its data is in no entry of the new log.
  */
 final class Inheritance {
     private static final int REQUESTS = 200;
@@ -33,7 +32,9 @@ final class Inheritance {
         this.items = items;
     }
 
-    /** Of a cluster that took requests of every kind. */
+    /**
+ * A snapshot of a cluster that served requests of every kind.
+ */
     static Inheritance ofSomebody() throws IOException {
         var storage = Storage.inMemory();
         var truth = new Truth(State.open(storage));

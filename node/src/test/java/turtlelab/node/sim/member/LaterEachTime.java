@@ -3,7 +3,9 @@ package turtlelab.node.sim.member;
 import java.time.Instant;
 import turtlelab.node.base.Time;
 
-/** Virtual time; a process that is started again never begins at an instant of the one before. */
+/**
+ * A virtual clock on which a restarted process never starts at an instant of its previous run.
+ */
 record LaterEachTime(Time time, int runs) implements Time {
     @Override
     public long nanos() {

@@ -7,15 +7,18 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.sim.Body;
 
-/** One run of a whole member. */
+/**
+ * One run of a full member.
+ */
 final class MemberLife implements Body.Life {
     private final LocalReplica replica;
     private final WatchedReplica machine;
     private final LongConsumer durable;
 
     /**
-     * @param durable is told up to where no crash can take the state back
-     */
+ * 
+ * @param durable receives the index up to which the state survives any crash
+ */
     MemberLife(
             Body.Birth birth, Truth truth, Turns turns, LocalReplica replica, LongConsumer durable)
             throws IOException {

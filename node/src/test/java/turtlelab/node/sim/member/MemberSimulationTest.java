@@ -15,8 +15,7 @@ import turtlelab.node.sim.check.Evidence;
 import turtlelab.node.sim.check.Evidence.Fact;
 
 /**
- * Clusters of whole members, each under one seed. More of them: {@code -Dmember.seeds=N
- * -Dmember.first=K}.
+ * Simulates clusters of full members, one per seed. More seeds: {@code -Dmember.seeds=N -Dmember.first=K}.
  */
 class MemberSimulationTest {
     private static final long FIRST = Long.getLong("member.first", 1);

@@ -11,8 +11,7 @@ import turtlelab.node.sim.Make;
 import turtlelab.node.sim.check.World;
 
 /**
- * Whole members. Everything in one run shares one truth; every other cluster is restored from a
- * snapshot.
+ * A node stack of full members that share one reference state per run. Every second cluster is restored from a snapshot.
  */
 public final class Members implements Make {
     private static final Inheritance INHERITANCE = inheritance();

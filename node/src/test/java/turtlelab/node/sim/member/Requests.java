@@ -9,7 +9,9 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.v2.V2Command;
 
-/** Draws what clients may ask for, of every kind, over few keys so that they meet. */
+/**
+ * A generator of random commands of every kind, over few keys so that they conflict.
+ */
 final class Requests {
     private static final int KEYS = 8;
     private static final int LEASES = 4;
@@ -24,11 +26,10 @@ final class Requests {
     }
 
     /**
-     * The next one.
-     *
-     * @param number of its own, by which a value can be known
-     * @param term in which the member that is asked leads, if it does
-     */
+ * The next command.
+ * @param number a unique number that identifies its value
+ * @param term the term in which the target member leads, if it does
+ */
     Command next(long number, long term) {
         return switch (chance.nextInt(20)) {
             case 0 -> new Command.GrantLease(lease(), 5);
@@ -47,12 +48,16 @@ final class Requests {
         };
     }
 
-    /** A value by which a request is known. */
+    /**
+ * A value that identifies a request.
+ */
     static Bytes known(long number) {
         return Bytes.utf8("#" + number + ";");
     }
 
-    /** Goes on only from the version that somebody saw, as a client's counter does. */
+    /**
+ * A compare-and-swap on the version, as in a client's counter.
+ */
     private Operation counted(long number) {
         var key = key();
         var version = chance.nextInt(4);

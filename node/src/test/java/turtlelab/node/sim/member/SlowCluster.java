@@ -19,7 +19,9 @@ import turtlelab.node.sim.check.Scheduler;
 import turtlelab.node.sim.check.Trace;
 import turtlelab.node.sim.check.World;
 
-/** A simulated cluster of whole members with slow links or disks, in which nothing is lost. */
+/**
+ * A simulated cluster of full members with slow links or disks, in which nothing is lost.
+ */
 final class SlowCluster {
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(200);
     private static final int MAX_WAIT_MILLIS = 15_000;

@@ -35,8 +35,7 @@ import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
 /**
- * What everybody must have: a state without a disk that applies each entry once, when the first
- * member does, and is never restarted. It remembers its own sum at every index.
+ * The state that every member must match. It is in memory, applies each entry when the first member does, never restarts, and records its hash at every index.
  */
 final class Truth {
     private static final KeyRange EVERYTHING =
@@ -51,25 +50,29 @@ final class Truth {
 
     Truth(State state) {
         this.state = state;
-        sums.add(State.open(Storage.inMemory()).hash()); // who has just come has nothing
+        sums.add(State.open(Storage.inMemory()).hash()); // a new member starts empty
         memberships.put(0L, Membership.EMPTY);
     }
 
-    /** Of a cluster that begins with nothing. */
+    /**
+ * For a cluster that starts empty.
+ */
     static Truth ofNothing() {
         return new Truth(State.open(Storage.inMemory()));
     }
 
     /**
-     * Of one whose founders have inherited something: it begins behind the entries that found it.
-     */
+ * For a cluster restored from a snapshot; it starts after the bootstrap entries.
+ */
     static Truth of(Inheritance inheritance) {
         var storage = Storage.inMemory();
         inheritance.into(storage, Mark.ORIGIN);
         return new Truth(State.open(storage));
     }
 
-    /** The founders are restored, and their log begins behind them. */
+    /**
+ * Starts after the bootstrap entries of the restored initial members.
+ */
     void begin(Membership founders) {
         if (sums.size() == 1) {
             membersAre(founders);
@@ -85,7 +88,9 @@ final class Truth {
         return memberships.floorEntry(index).getValue();
     }
 
-    /** A command or an empty entry has its turn at some member. */
+    /**
+ * Called when any member applies a command or an empty entry.
+ */
     void applied(Entry entry) {
         if (isNew(entry)) {
             if (entry.kind() == EntryKind.COMMAND) {
@@ -107,7 +112,9 @@ final class Truth {
         }
     }
 
-    /** A member tells its sum. */
+    /**
+ * Checks a member's state hash.
+ */
     void check(MemberId member, long index, int sum) {
         if (sums.get((int) index) != sum) {
             throw new Violation(
@@ -115,7 +122,9 @@ final class Truth {
         }
     }
 
-    /** A client was told the result of the entry at an index. */
+    /**
+ * Checks the result that a client received for the entry at an index.
+ */
     void check(long index, Result told) {
         if (!told.equals(results.get(index))) {
             throw new Violation(
@@ -127,12 +136,14 @@ final class Truth {
         }
     }
 
-    /** A reader sees this; all of it must be what the log comes to. */
+    /**
+ * Checks everything that a reader sees.
+ */
     void check(StateView seen) {
         var revision = seen.kv().revision();
         var everything = new Operation.Range(EVERYTHING, RangeOptions.asOf(revision));
         if (state.kv().compactedRevision() > revision) {
-            return; // the member has yet to hear of a compaction, and nobody else can tell
+            return; // the member has not applied a compaction yet, so there is nothing to compare with
         }
         var expected = state.kv().range(everything);
         var found = seen.kv().range(everything);
@@ -152,12 +163,16 @@ final class Truth {
                 : List.of();
     }
 
-    /** Somebody was told that his request is in no log. */
+    /**
+ * Records that a request was rejected and must never be applied.
+ */
     void never(long number) {
         refused.add(Requests.known(number));
     }
 
-    /** For readers; as of the newest entry that anybody has applied. */
+    /**
+ * For readers; at the newest entry that any member has applied.
+ */
     State state() {
         return state;
     }

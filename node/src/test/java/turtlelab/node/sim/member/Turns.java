@@ -11,7 +11,9 @@ import turtlelab.node.base.work.Crew;
 import turtlelab.node.sim.Worker.Later;
 import turtlelab.node.sim.check.Scheduler;
 
-/** A crew on the simulation's only thread: each task has its turn after a while that is drawn. */
+/**
+ * A worker factory on the simulation's only thread; each task runs after a random delay.
+ */
 final class Turns implements Crew {
     private static final long LONGEST = 3 * Scheduler.MILLI;
 
@@ -24,7 +26,9 @@ final class Turns implements Crew {
         this.chance = chance;
     }
 
-    /** Does something whose tasks are done here and now. */
+    /**
+ * Runs an action whose tasks execute inline.
+ */
     <T> T atOnce(Supplier<T> what) {
         atOnce = true;
         try {

@@ -15,8 +15,7 @@ import turtlelab.node.sim.check.Evidence.Fact;
 import turtlelab.node.sim.check.Ledger;
 
 /**
- * A replica under watch: what it found at its start, what it has after each batch and what a
- * leader's image makes of it must be what the log comes to.
+ * A replica wrapper that compares the state with the reference after recovery, after each batch and after installing a snapshot.
  */
 final class WatchedReplica implements StateMachine {
     private final Body.Birth birth;
@@ -102,7 +101,9 @@ final class WatchedReplica implements StateMachine {
         replica.stopped(atRest);
     }
 
-    /** It stands somewhere without having applied what is before. */
+    /**
+ * Moves to an index without having applied the entries before it.
+ */
     private void reach(long index) {
         applied = index;
         hash = birth.world().ledger().hashAt(index);

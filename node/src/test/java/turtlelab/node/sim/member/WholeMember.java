@@ -15,7 +15,9 @@ import turtlelab.node.sim.disk.SimulatedFolder;
 import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
-/** A body that is the real thing: replica, state and storage, on a disk that may end or fail. */
+/**
+ * A node backend with the real replica, state and storage, on a disk that may crash or fail.
+ */
 final class WholeMember implements Body {
     private static final String FILE = "state.mv";
     private static final int SOON = 60;
@@ -27,7 +29,9 @@ final class WholeMember implements Body {
     private long durable;
     private int runs;
 
-    /** What has happened to the process by its file. */
+    /**
+ * The effect of a file fault on the process.
+ */
     private enum Fate {
         FINE,
         DISK_FAILED,
@@ -35,8 +39,9 @@ final class WholeMember implements Body {
     }
 
     /**
-     * @param inheritance what founders are restored from; null when they begin with nothing
-     */
+ * 
+ * @param inheritance the snapshot that initial members are restored from; null to start empty
+ */
     WholeMember(Truth truth, @Nullable Inheritance inheritance) {
         this.truth = truth;
         this.inheritance = inheritance;
@@ -103,7 +108,9 @@ final class WholeMember implements Body {
         return fate != Fate.FINE;
     }
 
-    /** At one of the next writes, syncs, truncations or renamings, whichever it is. */
+    /**
+ * Injects the fault into one of the next writes, syncs, truncations or renames.
+ */
     @Override
     public void strikeFile(RandomGenerator how) {
         var left = new int[] {how.nextInt(SOON)};

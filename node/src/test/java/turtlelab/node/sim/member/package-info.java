@@ -1,6 +1,5 @@
 /**
- * Whole members in the simulator: the real replica, state and storage on a simulated disk, with the
- * work beside the engine done in turns, and clients of every kind.
+ * Full members in the simulator: the real replica, state and storage on a simulated disk, with simulated background workers and clients of every kind.
  */
 @NullMarked
 package turtlelab.node.sim.member;

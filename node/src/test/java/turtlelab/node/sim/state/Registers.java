@@ -7,7 +7,9 @@ import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.sim.Body;
 import turtlelab.node.sim.state.SimulatedState.Platter;
 
-/** A body that is a {@link SimulatedState} on its {@link Platter}. */
+/**
+ * A node backend made of a {@link SimulatedState} and its {@link Platter}.
+ */
 public final class Registers implements Body {
     private static final int MOST_TICKS_TO_SYNC = 200;
 
@@ -15,8 +17,9 @@ public final class Registers implements Body {
     private Platter platter;
 
     /**
-     * @param platters makes a disk that holds an image
-     */
+ * 
+ * @param platters creates a disk that holds a snapshot
+ */
     public Registers(Function<StateImage, Platter> platters) {
         this.platters = platters;
         this.platter = platters.apply(StateImage.EMPTY);

@@ -175,7 +175,9 @@ public final class SimulatedState implements StateMachine {
         listener.applied(position.index());
     }
 
-    /** Hears what a node's state does. */
+    /**
+ * A listener for changes of a node's state.
+ */
     public interface Listener {
         void written(long value, long index);
 
@@ -184,7 +186,9 @@ public final class SimulatedState implements StateMachine {
         void roleChanged(RoleChange change);
     }
 
-    /** The disk below: one image, replaced as a whole. Broken variants lie about it. */
+    /**
+ * The state's disk: one snapshot, replaced atomically. Broken variants return a wrong one.
+ */
     public static class Platter {
         private StateImage image;
         private StateImage synced;
@@ -206,7 +210,9 @@ public final class SimulatedState implements StateMachine {
             image = synced;
         }
 
-        /** What no loss of power takes away. */
+        /**
+ * The snapshot that survives a power loss.
+ */
         public final StateImage synced() {
             return synced;
         }

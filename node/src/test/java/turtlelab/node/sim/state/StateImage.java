@@ -43,7 +43,9 @@ public record StateImage(
         return new StateImage(other, membership, values, hash);
     }
 
-    /** Data and hash only; position and membership travel in the mark. */
+    /**
+ * Data and hash only; position and membership are in the snapshot's metadata.
+ */
     public byte[] bytes() {
         var bytes = new ByteArrayOutputStream();
         try (var out = new DataOutputStream(bytes)) {

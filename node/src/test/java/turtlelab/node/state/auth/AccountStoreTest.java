@@ -16,7 +16,9 @@ import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.storage.Storage;
 import turtlelab.node.storage.files.DiskFolder;
 
-/** Accounts under changes by chance, each through the log's bytes. */
+/**
+ * Applies random account changes, each through the log encoding.
+ */
 class AccountStoreTest {
     private static AccountChange change(Random chance) {
         var names = List.of("root", "ann", "öl", "");

@@ -9,7 +9,9 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
-/** United ranges against a look at every key. */
+/**
+ * Compares merged ranges with a brute-force check of every key.
+ */
 class ReachTest {
     private static final List<Bytes> KEYS =
             Stream.of("a", "b", "c", "d")
@@ -17,7 +19,9 @@ class ReachTest {
                     .map(Bytes::utf8)
                     .toList();
 
-    /** Of each three keys the last stands for all that lie before the next letter. */
+    /**
+ * Every third key represents all keys before the next letter.
+ */
     private static Bytes key(Random chance) {
         return KEYS.get(3 * chance.nextInt(4) + chance.nextInt(2));
     }

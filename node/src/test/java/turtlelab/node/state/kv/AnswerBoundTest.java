@@ -12,7 +12,9 @@ import turtlelab.node.state.kv.index.NameRoom;
 import turtlelab.node.storage.Parts;
 import turtlelab.node.storage.Storage;
 
-/** What an answer may hold is bounded for all of it together, and changes nothing of the state. */
+/**
+ * Tests that the size limit covers a whole response and does not affect the state.
+ */
 class AnswerBoundTest {
     private static final KeyRange ALL = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
 
@@ -56,7 +58,9 @@ class AnswerBoundTest {
         assertThat(bounded.view().range(read(0))).isEqualTo(free.view().range(read(0)));
     }
 
-    /** On all members but the one that was asked, and on all of them when the log is replayed. */
+    /**
+ * As on every member but the proposer, and on all members during log replay.
+ */
     @Test
     void aWriteWhoseAnswerNobodyAwaitsReadsNothingForItAndDoesTheSame() {
         var mixed =

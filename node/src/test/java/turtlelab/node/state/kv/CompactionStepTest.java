@@ -17,7 +17,9 @@ class CompactionStepTest {
 
     @TempDir private Path folder;
 
-    /** Each that goes shares a page with two that stay, which is written anew. */
+    /**
+ * Each removed version shares a page with two kept ones, so the page is rewritten.
+ */
     @Test
     void aStepIsBoundedByBytesToo() throws IOException {
         try (var storage = Storage.open(folder.resolve("state.mv"))) {
@@ -35,7 +37,7 @@ class CompactionStepTest {
                 most = Math.max(most, storage.uncommittedBytes() - before);
             }
             assertThat(most)
-                    .isBetween(STEP, STEP + PAGE); // By number it would be half as much again.
+                    .isBetween(STEP, STEP + PAGE); // A limit by count alone would allow 50% more.
         }
     }
 

@@ -11,8 +11,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.Rejection;
 
 /**
- * The store's rules once more, written for simplicity alone: a whole copy of the key space for each
- * revision. Understands flat transactions of checked operations.
+ * A simple reference model of the store, with a full copy of the key space per revision. It supports flat transactions of validated operations.
  */
 final class KvModel {
     private final TreeMap<Long, TreeMap<Bytes, KeyValue>> history = new TreeMap<>();
@@ -105,7 +104,9 @@ final class KvModel {
         };
     }
 
-    /** One request under way. */
+    /**
+ * One request in progress.
+ */
     private final class Work {
         private final TreeMap<Bytes, KeyValue> after;
         private final long main = revision() + 1;

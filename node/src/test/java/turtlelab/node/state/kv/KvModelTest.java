@@ -15,7 +15,7 @@ import turtlelab.node.storage.Parts;
 import turtlelab.node.storage.Storage;
 
 /**
- * Random requests to the store and to {@link KvModel}: same answers, whatever happens in between.
+ * Tests that the store and {@link KvModel} return the same responses to random requests.
  */
 class KvModelTest {
     private static final int REQUESTS = 4000;

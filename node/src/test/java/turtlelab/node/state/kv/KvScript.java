@@ -10,7 +10,7 @@ import turtlelab.node.storage.Mark;
 import turtlelab.node.storage.Storage;
 
 /**
- * A conversation with a store: verbs in, what happened out.
+ * An interpreter of scripts with store commands and their output.
  *
  * <pre>
  * put KEY VALUE [prev] [ignore-value] [ignore-lease] [lease=N]
@@ -27,7 +27,9 @@ final class KvScript {
     private final Storage storage = Storage.inMemory();
     private KvStore store = KvStore.open(storage, lease -> lease == 7, KvStore.Bounds.NONE);
 
-    /** The script with the answers as they are now. */
+    /**
+ * The script with the current responses.
+ */
     static String answered(String script) {
         var conversation = new KvScript();
         var out = new StringBuilder();
@@ -136,8 +138,8 @@ final class KvScript {
     }
 
     /**
-     * Takes the operation off the front: one line, and for a transaction what is indented below.
-     */
+ * Consumes one operation: a line and, for a transaction, the indented lines below it.
+ */
     private static Operation operation(List<String> lines, int indent) {
         var words = words(lines.removeFirst());
         var verb = words.removeFirst();
@@ -230,7 +232,9 @@ final class KvScript {
                 number(options, "max-create"));
     }
 
-    /** Takes the options off the words. */
+    /**
+ * Removes the options from the tokens.
+ */
     private static Map<String, String> options(List<String> words) {
         var options = new TreeMap<String, String>();
         var known =

@@ -11,9 +11,7 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.TestFactory;
 
 /**
- * The store's rules as conversations ({@code *.script} beside this class). After a change that is
- * meant, run with {@code -Dscripts.regenerate=true}, read the difference, and commit it when you
- * understand it.
+ * Golden-file tests of the store ({@code *.script} beside this class). After an intended change, run with {@code -Dscripts.regenerate=true} and review the diff before committing.
  */
 class KvScriptTest {
     private static final String FOLDER = "src/test/resources/turtlelab/node/state/kv";

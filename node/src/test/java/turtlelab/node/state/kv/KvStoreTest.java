@@ -39,7 +39,9 @@ class KvStoreTest {
         assertThat(store.view().revision()).isEqualTo(2);
     }
 
-    /** The door refuses such a transaction; the logs of earlier versions hold some. */
+    /**
+ * The API rejects such a transaction, but logs of earlier versions contain some.
+ */
     @Test
     void aLoggedTransactionThatReadsAtANegativeRevisionStillWrites() {
         var key = Bytes.utf8("a");
@@ -101,7 +103,9 @@ class KvStoreTest {
         assertThat(sum(store, 0)).isNotEqualTo(sum(other, 0));
     }
 
-    /** Shown by values that are not there: who would read one would miss it. */
+    /**
+ * The values are missing from storage, so reading one would fail.
+ */
     @Test
     void aDeletionReadsNoValueThatNobodyAskedFor() {
         for (int i = 0; i < 10; i++) {

@@ -15,7 +15,9 @@ import turtlelab.node.state.kv.index.NameRoom;
 import turtlelab.node.storage.Parts;
 import turtlelab.node.storage.Storage;
 
-/** Sorted and filtered ranges of a store that is much larger than an answer may be. */
+/**
+ * Tests of sorted and filtered ranges on a store much larger than the response limit.
+ */
 class SelectionTest {
     private static final KeyRange ALL = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
     private static final int ANSWER_BYTES = 40_000;
@@ -53,7 +55,9 @@ class SelectionTest {
         assertSame(new RangeOptions(0, 0, sorting, key, false, false, 0, 0, 0, 6));
     }
 
-    /** What does not fit is refused, and nothing else is: whatever is remembered on the way. */
+    /**
+ * Only results that do not fit are rejected, whatever is retained during the scan.
+ */
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3, 4})
     void aRangeIsGivenIfItFits(long seed) {
@@ -92,7 +96,9 @@ class SelectionTest {
         return String.valueOf((char) ('a' + random.nextInt(4)));
     }
 
-    /** Whether it was given. */
+    /**
+ * Whether the range was returned.
+ */
     private boolean assertSame(RangeOptions options) {
         var range = new Operation.Range(ALL, options);
         var expected = model.apply(range);
@@ -113,7 +119,9 @@ class SelectionTest {
                         >= ANSWER_BYTES;
     }
 
-    /** All keys by their values: these are not given, but have to be remembered. */
+    /**
+ * Sorting all keys by value retains the values, even if they are not returned.
+ */
     private static boolean sortsAllValues(RangeOptions options) {
         return options.keysOnly() && options.target() == SortTarget.VALUE && options.limit() == 0;
     }

@@ -17,7 +17,9 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
 import turtlelab.node.storage.Storage;
 
-/** What a lease does to the keys that hang on it. */
+/**
+ * Tests of leases and their attached keys.
+ */
 class LeasesTest {
     private static final long TERM = 3;
 

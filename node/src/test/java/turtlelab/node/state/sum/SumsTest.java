@@ -13,7 +13,9 @@ import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.storage.Storage;
 
-/** What sums tell of, and what makes no difference to them. */
+/**
+ * Tests of what does and does not affect the state hashes.
+ */
 class SumsTest {
     private static final long TERM = 1;
     private static final long ALL = Long.MAX_VALUE;

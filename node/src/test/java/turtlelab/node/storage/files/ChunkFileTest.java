@@ -23,7 +23,9 @@ class ChunkFileTest {
     private MVStore store;
     private ChunkFile file;
 
-    /** Whatever makes MVStore write. */
+    /**
+ * The ways in which MVStore writes on its own.
+ */
     enum OwnWrite {
         COMMIT,
         TRY_COMMIT,
@@ -60,7 +62,7 @@ class ChunkFileTest {
         try {
             write.in(store);
         } catch (RuntimeException _) {
-            // refused is as good
+            // a rejection is also acceptable
         }
         disk.kill();
         open(new MVStore.Builder());
@@ -119,7 +121,9 @@ class ChunkFileTest {
         file.truncate(file.size() - 1);
     }
 
-    /** What versions before the anchors have left, as a killed process leaves it. */
+    /**
+ * A file written before superblocks existed, as left by a kill.
+ */
     @Test
     void aFileOfMvStoreItselfIsOpenedAndGoesOn(@TempDir Path folder) throws IOException {
         var name = folder.resolve(FILE);

@@ -6,7 +6,9 @@ import turtlelab.node.consensus.Entry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
-/** What the log thread does, strictly in order. Numbers rise by one from 1. */
+/**
+ * A task for the log thread. Tasks run strictly in order and are numbered from 1.
+ */
 public sealed interface DiskTask {
     long number();
 
@@ -16,6 +18,8 @@ public sealed interface DiskTask {
     record Write(long number, @Nullable HardState hardState, List<Entry> entries)
             implements DiskTask {}
 
-    /** A snapshot replaced the log: it goes on behind the position. */
+    /**
+ * Restarts the log after the position of an installed snapshot.
+ */
     record Restart(long number, LogPosition position, HardState hardState) implements DiskTask {}
 }

@@ -8,8 +8,7 @@ import turtlelab.node.consensus.Entry;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * The log's entries in memory: a gapless run behind a start position, which stands for all that was
- * cut. A ring, so that cutting at either end costs nothing.
+ * The in-memory log: consecutive entries after a start position, which marks the truncated prefix. A ring buffer, so truncating either end copies nothing.
  */
 public final class LogWindow {
     private @Nullable Entry[] ring = new Entry[1024];
@@ -64,7 +63,7 @@ public final class LogWindow {
     public Entry get(long index) {
         var entry = holds(index) ? ring[slot(index)] : null;
         if (entry == null) {
-            throw new IllegalArgumentException("no entry " + index + " behind " + start);
+            throw new IllegalArgumentException("no entry " + index + " does not follow " + start);
         }
         return entry;
     }
@@ -72,7 +71,7 @@ public final class LogWindow {
     /** Adds the entry that comes next. */
     public void append(Entry entry) {
         if (entry.index() != lastIndex() + 1) {
-            throw new IllegalArgumentException(entry.index() + " behind " + lastIndex());
+            throw new IllegalArgumentException(entry.index() + " does not follow " + lastIndex());
         }
         if (size == ring.length) {
             grow();
@@ -82,7 +81,9 @@ public final class LogWindow {
         bytes += entry.size();
     }
 
-    /** Drops the entry at the index and all behind it. */
+    /**
+ * Drops the entry at the index and all later ones.
+ */
     public void cutFrom(long index) {
         while (lastIndex() >= index) {
             drop(lastIndex());
@@ -100,7 +101,9 @@ public final class LogWindow {
         }
     }
 
-    /** Drops everything and goes on behind a position. */
+    /**
+ * Drops all entries and continues after a position.
+ */
     public void restart(LogPosition position) {
         Arrays.fill(ring, null);
         start = position;
@@ -109,8 +112,8 @@ public final class LogWindow {
     }
 
     /**
-     * Entries from an index on, at most to another, at most so many bytes but at least one entry.
-     */
+ * Returns entries in an inclusive range up to a byte limit, which the first may exceed.
+ */
     public List<Entry> slice(long from, long to, long maxBytes) {
         long budget = maxBytes - (from <= to ? get(from).size() : 0);
         long end = from;

@@ -9,9 +9,7 @@ import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * What of the log and hard state is on its way to disk, and how far the log is surely there. A cut
- * of the log takes back what earlier tasks will report, so an index never counts for an entry that
- * was replaced meanwhile.
+ * A tracker of pending disk writes and of the last durable index. Truncating the log lowers the indexes of pending tasks, so an entry never counts as durable through the one it replaced.
  */
 public final class Persisting {
     private final Deque<Pending> pending = new ArrayDeque<>();
@@ -36,12 +34,16 @@ public final class Persisting {
         return persisted;
     }
 
-    /** Term and vote as they would be found after a loss of power. */
+    /**
+ * The durable term and vote.
+ */
     public HardState onDisk() {
         return onDisk;
     }
 
-    /** The log was cut: the entry at the index and all behind it are gone or will be others. */
+    /**
+ * Records that the log was truncated from this index on.
+ */
     public void cutFrom(long index) {
         unsavedFrom = Math.min(unsavedFrom, index);
         limit(index - 1);

@@ -2,7 +2,9 @@ package turtlelab.node.consensus.raft.tally;
 
 import java.util.random.RandomGenerator;
 
-/** Counts ticks towards an election timeout that is drawn anew each time. */
+/**
+ * A tick counter for the election timeout, which is randomized on each reset.
+ */
 public final class ElectionTimer {
     private final int electionTicks;
     private final int heartbeatTicks;
@@ -41,7 +43,9 @@ public final class ElectionTimer {
         return true;
     }
 
-    /** Nobody will miss a leader that cannot be there: leaves a few heartbeats of waiting. */
+    /**
+ * Leaves only a few heartbeat intervals, for when there is probably no leader.
+ */
     public void hurry() {
         int left = heartbeatTicks + random.nextInt(2 * heartbeatTicks);
         elapsed = Math.max(elapsed, timeout - left);

@@ -3,7 +3,9 @@ package turtlelab.node.consensus.raft.tally;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
-/** Appends sent to one follower and not yet answered, bounded in number and bytes. */
+/**
+ * A window of unacknowledged appends to one follower, bounded in count and bytes.
+ */
 final class InFlight {
     private final int maxAppends;
     private final int maxBytes;
@@ -30,7 +32,9 @@ final class InFlight {
         bytes += size;
     }
 
-    /** Forgets what an answer for this index covers. */
+    /**
+ * Releases the appends acknowledged up to this index.
+ */
     void answered(long match) {
         while (!sent.isEmpty() && sent.getFirst().lastIndex() <= match) {
             bytes -= sent.removeFirst().bytes();

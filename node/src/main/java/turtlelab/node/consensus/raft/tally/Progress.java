@@ -1,7 +1,7 @@
 package turtlelab.node.consensus.raft.tally;
 
 /**
- * What a leader knows of one other member.
+ * The leader's view of one peer's replication progress.
  *
  * <pre>
  *            accepted                  needs what is gone
@@ -10,7 +10,7 @@ package turtlelab.node.consensus.raft.tally;
  *     +-- refused or lost --+          +-- sent or failed --+
  * </pre>
  *
- * PROBE finds out where the logs meet, one append at a time; REPLICATE pipelines; SNAPSHOT waits.
+ * PROBE finds out where the logs match, one append at a time; REPLICATE pipelines; SNAPSHOT waits.
  */
 public final class Progress {
     /** How entries are sent. */
@@ -73,7 +73,9 @@ public final class Progress {
         }
     }
 
-    /** The last heartbeat round that it answered. */
+    /**
+ * The last heartbeat round that it acknowledged.
+ */
     public long lastRound() {
         return lastRound;
     }
@@ -101,7 +103,9 @@ public final class Progress {
         }
     }
 
-    /** Whether the member could move its commit index, were it told. */
+    /**
+ * Whether sending the commit index would advance the member's own.
+ */
     public boolean lagsCommit(long commit) {
         return toldCommit < Math.min(commit, match);
     }
@@ -110,7 +114,9 @@ public final class Progress {
         toldCommit = Math.max(toldCommit, Math.min(commit, match));
     }
 
-    /** Everything up to the index matches. The leader's log begins behind {@code start}. */
+    /**
+ * Records a match up to the index. The leader's log begins after {@code start}.
+ */
     public void accepted(long index, long start) {
         answeredSinceBeat = true;
         match = Math.max(match, index);
@@ -124,11 +130,10 @@ public final class Progress {
     }
 
     /**
-     * The entry before an append was missing.
-     *
-     * @param mayMeetAt the last index where the logs can meet
-     * @return false when the refusal is an old one
-     */
+ * Records a rejected append.
+ * @param mayMeetAt the last index at which the logs can match
+ * @return false if the rejection is stale
+ */
     public boolean refused(long previous, long mayMeetAt) {
         if (state == State.REPLICATE) {
             if (previous <= match) {
@@ -168,7 +173,9 @@ public final class Progress {
         answeredSinceBeat = false;
     }
 
-    /** Whether pipelined entries have gone unanswered for a heartbeat interval. */
+    /**
+ * Whether pipelined entries have gone unacknowledged for a heartbeat interval.
+ */
     public boolean stalled(long last) {
         return state == State.REPLICATE && match < last && !answeredSinceBeat;
     }

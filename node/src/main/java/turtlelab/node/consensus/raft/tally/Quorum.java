@@ -2,9 +2,13 @@ package turtlelab.node.consensus.raft.tally;
 
 import java.util.Arrays;
 
-/** The arithmetic of majorities. */
+/**
+ * Majority calculations for elections and commits.
+ */
 public final class Quorum {
-    /** How an election stands. */
+    /**
+ * The result of an election so far.
+ */
     public enum Vote {
         WON,
         PENDING,
@@ -27,7 +31,9 @@ public final class Quorum {
         return matches[matches.length - size(matches.length)];
     }
 
-    /** How an election among so many voters stands; nobody wins where there are none. */
+    /**
+ * Tallies an election; it cannot be won without voters.
+ */
     public static Vote vote(int voters, int granted, int refused) {
         if (voters > 0 && granted >= size(voters)) {
             return Vote.WON;

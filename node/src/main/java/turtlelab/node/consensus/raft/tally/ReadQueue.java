@@ -5,9 +5,7 @@ import java.util.List;
 import turtlelab.node.base.MemberId;
 
 /**
- * Reads that wait at the leader (thesis 6.4). A round notes the commit index and is confirmed when
- * a quorum has answered a heartbeat sent after it was opened. Reads that come meanwhile share the
- * next.
+ * The leader's queue of ReadIndex requests (thesis 6.4). A round records the commit index and is confirmed once a quorum acknowledges a later heartbeat. Reads arriving meanwhile share the next round.
  */
 public final class ReadQueue {
     private final int limit;
@@ -20,10 +18,14 @@ public final class ReadQueue {
         this.limit = limit;
     }
 
-    /** Who asked, and under which id: a follower's request or this node's own read. */
+    /**
+ * A pending read of a follower or of this node.
+ */
     public record Ask(MemberId from, long id) {}
 
-    /** Lets a read wait; false when too many do. */
+    /**
+ * Queues a read; false if the queue is full.
+ */
     public boolean add(Ask ask) {
         return waiting.size() < limit && waiting.add(ask);
     }
@@ -36,7 +38,9 @@ public final class ReadQueue {
         return !inRound.isEmpty();
     }
 
-    /** All that wait take part in this round of heartbeats, with the commit index of now. */
+    /**
+ * Opens a heartbeat round for all waiting reads at the current commit index.
+ */
     public void open(long newRound, long commit) {
         round = newRound;
         index = commit;
@@ -44,7 +48,9 @@ public final class ReadQueue {
         waiting.clear();
     }
 
-    /** The heartbeat round that must be answered. */
+    /**
+ * The heartbeat round that must be acknowledged.
+ */
     public long round() {
         return round;
     }
@@ -61,7 +67,9 @@ public final class ReadQueue {
         return confirmed;
     }
 
-    /** Nobody here will be answered. */
+    /**
+ * Removes and returns all reads without confirming them.
+ */
     public List<Ask> abandon() {
         waiting.addAll(0, close());
         var abandoned = List.copyOf(waiting);

@@ -6,9 +6,7 @@ import java.util.Map;
 import turtlelab.node.base.MemberId;
 
 /**
- * Tells the first copy of a forwarded request from the others. The upper 24 bits of an id name the
- * sender's run, the lower 40 count its requests; of each run the last {@value #WIDTH} are
- * remembered, and what is older counts as seen.
+ * A duplicate filter for forwarded requests. The upper 24 bits of an ID identify the sender's process run, the lower 40 count its requests. The last {@value #WIDTH} of each run are tracked; older ones count as duplicates.
  */
 public final class SeenRequests {
     private static final int COUNTER_BITS = 40;

@@ -1,4 +1,6 @@
-/** What is counted: votes, acknowledgements, rounds, copies, ticks. Pure and small. */
+/**
+ * Pure trackers of votes, replication progress, read rounds, duplicates and ticks.
+ */
 @NullMarked
 package turtlelab.node.consensus.raft.tally;
 

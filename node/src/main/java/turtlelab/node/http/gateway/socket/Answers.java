@@ -2,19 +2,24 @@ package turtlelab.node.http.gateway.socket;
 
 import java.io.IOException;
 
-/** Where the answers of a call are written, in JSON. Used by the call's one writing thread. */
+/**
+ * A destination for the JSON responses of a call. Used only by the call's writer thread.
+ */
 public interface Answers {
 
-    /** Writes an answer, and sends it at once. */
+    /**
+ * Writes and flushes a response.
+ */
     void write(String json) throws IOException, InterruptedException;
 
-    /** Writes why the call has failed, its last answer. */
+    /**
+ * Writes an error as the last response.
+ */
     void fail(int httpStatus, String json) throws IOException, InterruptedException;
 
     /**
-     * Whether the client has gone, as far as one can see.
-     *
-     * @param isRead whether nobody reads from it any more
-     */
+ * Whether the client is known to have disconnected.
+ * @param isRead whether the reader thread has finished
+ */
     boolean isGone(boolean isRead);
 }

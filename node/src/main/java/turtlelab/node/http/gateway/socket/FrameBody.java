@@ -6,8 +6,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * The messages of a WebSocket as one body, a line each. The next one is asked for when all of the
- * last one has been read, so there is never more than one, and the end is noticed meanwhile.
+ * An input stream of WebSocket messages, one per line. The next message is requested once the previous one is consumed, so at most one is buffered and a close is still noticed.
  */
 final class FrameBody extends InputStream {
     private static final byte[] NONE = {};
@@ -20,15 +19,16 @@ final class FrameBody extends InputStream {
     private boolean isOver;
 
     /**
-     * An empty body, whose first message has been asked for.
-     *
-     * @param demand asks for one more message; does not block
-     */
+ * Creates an empty stream whose first message is already requested.
+ * @param demand requests one more message; does not block
+ */
     FrameBody(Runnable demand) {
         this.demand = demand;
     }
 
-    /** The message that was asked for. Does not block. */
+    /**
+ * Supplies the requested message. Does not block.
+ */
     void add(byte[] text) {
         lock.lock();
         try {
@@ -42,7 +42,9 @@ final class FrameBody extends InputStream {
         }
     }
 
-    /** No more will come. */
+    /**
+ * Marks the end of the stream.
+ */
     void end() {
         lock.lock();
         try {
@@ -76,7 +78,9 @@ final class FrameBody extends InputStream {
         }
     }
 
-    /** Returns when there is something to read, or nothing will come. */
+    /**
+ * Waits for data or the end of the stream.
+ */
     private void awaitMessage() throws InterruptedIOException {
         try {
             while (at == message.length && !isOver) {

@@ -4,15 +4,16 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Map;
 
-/** What a client that opened a WebSocket asks for. */
+/**
+ * A call that is served over a WebSocket.
+ */
 public interface SocketCall {
 
     /**
-     * Serves one call to its end, on a thread that may wait.
-     *
-     * @param body what the client sends, a line for each message
-     * @param headers of the request for the WebSocket
-     */
+ * Serves one call to its end, on a thread that may block.
+ * @param body the client's messages, one per line
+ * @param headers the headers of the upgrade request
+ */
     void serve(InputStream body, Map<String, String> headers, Answers answers)
             throws IOException, InterruptedException;
 }

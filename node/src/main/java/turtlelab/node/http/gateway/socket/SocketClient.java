@@ -15,9 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One call over a WebSocket: messages in are its body, each answer is a message out, and the end of
- * the call is the end of the connection. A virtual thread serves it; Jetty's threads never wait.
- * Public because Jetty asks for that.
+ * A handler of one call over a WebSocket. Incoming messages form the body, each response is one message, and the connection closes with the call. A virtual thread serves it; Jetty's threads never block. Public because Jetty requires it.
  */
 public final class SocketClient implements Session.Listener, Answers {
     private static final Logger LOG = LoggerFactory.getLogger(SocketClient.class);
@@ -52,18 +50,20 @@ public final class SocketClient implements Session.Listener, Answers {
             call.serve(body, headers, this);
             session().close(StatusCode.NORMAL, "", disconnecting());
         } catch (IOException e) {
-            LOG.debug("the client of a WebSocket has gone", e);
+            LOG.debug("WebSocket client disconnected", e);
             session().disconnect();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             session().disconnect();
         } catch (RuntimeException bug) {
-            LOG.error("a call over a WebSocket failed by a bug", bug);
+            LOG.error("internal error in a WebSocket call", bug);
             session().close(StatusCode.SERVER_ERROR, "", disconnecting());
         }
     }
 
-    /** Does not wait for the client to say good-bye, too. */
+    /**
+ * Does not wait for the client's close frame.
+ */
     private Callback disconnecting() {
         return Callback.from(() -> session().disconnect(), _ -> session().disconnect());
     }
@@ -83,7 +83,7 @@ public final class SocketClient implements Session.Listener, Answers {
 
     @Override
     public void onWebSocketError(Throwable cause) {
-        LOG.debug("a WebSocket broke", cause);
+        LOG.debug("WebSocket failed", cause);
         body.end();
     }
 
@@ -95,7 +95,7 @@ public final class SocketClient implements Session.Listener, Answers {
 
     @Override
     public void write(String json) throws IOException, InterruptedException {
-        session().setIdleTimeout(Duration.ZERO); // what has begun may last
+        session().setIdleTimeout(Duration.ZERO); // an established stream may stay idle
         send(json);
     }
 
@@ -104,7 +104,9 @@ public final class SocketClient implements Session.Listener, Answers {
         send(json);
     }
 
-    /** Waits until it has left: the socket is the back pressure. */
+    /**
+ * Blocks until the message is sent, so the socket provides backpressure.
+ */
     private void send(String json) throws IOException, InterruptedException {
         var text = json.stripTrailing();
         try {

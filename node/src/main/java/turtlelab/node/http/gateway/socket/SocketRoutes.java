@@ -11,7 +11,9 @@ import org.eclipse.jetty.ee10.websocket.server.JettyServerUpgradeResponse;
 import org.eclipse.jetty.ee10.websocket.server.JettyWebSocketServerContainer;
 import org.eclipse.jetty.ee10.websocket.server.config.JettyWebSocketServletContainerInitializer;
 
-/** Every call of the gateway for clients that ask for a WebSocket, which browsers can. */
+/**
+ * The WebSocket routes of all gateway calls, for clients such as browsers.
+ */
 public final class SocketRoutes {
     private static final Duration BEFORE_THE_FIRST_ANSWER = Duration.ofSeconds(60);
 
@@ -22,10 +24,9 @@ public final class SocketRoutes {
     private final int longestMessage;
 
     /**
-     * No routes yet.
-     *
-     * @param longestMessage bytes of a message; a longer one ends its connection
-     */
+ * Creates an empty route table.
+ * @param longestMessage in bytes; a longer message closes its connection
+ */
     public SocketRoutes(int longestMessage) {
         this.longestMessage = longestMessage;
     }
@@ -34,7 +35,9 @@ public final class SocketRoutes {
         calls.put(path, call);
     }
 
-    /** Serves them. */
+    /**
+ * Registers the routes.
+ */
     public void addTo(ServletContextHandler context) {
         JettyWebSocketServletContainerInitializer.configure(
                 context, (_, container) -> addTo(container));

@@ -1,4 +1,6 @@
-/** Calls over WebSockets, whatever they are. */
+/**
+ * The WebSocket transport of the JSON gateway.
+ */
 @NullMarked
 package turtlelab.node.http.gateway.socket;
 

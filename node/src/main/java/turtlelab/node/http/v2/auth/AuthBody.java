@@ -11,7 +11,9 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.auth.V2Permissions;
 
-/** A body about a user or a role, read as leniently as Go does: names of any case, nulls. */
+/**
+ * The JSON body of a user or role request, parsed as leniently as in Go: names in any case, and nulls.
+ */
 final class AuthBody {
     private static final ObjectMapper JSON = new ObjectMapper();
 
@@ -21,12 +23,14 @@ final class AuthBody {
         this.root = root;
     }
 
-    /** Something of the wrong kind. */
+    /**
+ * Thrown for invalid JSON or a value of the wrong type.
+ */
     static final class Senseless extends Exception {
         private static final long serialVersionUID = 1L;
 
         Senseless() {
-            super("not what was asked for", null, false, false);
+            super("invalid JSON or unexpected type", null, false, false);
         }
     }
 
@@ -42,18 +46,24 @@ final class AuthBody {
         }
     }
 
-    /** Empty when it is not there. */
+    /**
+ * Empty if absent.
+ */
     String text(String name) throws Senseless {
         var node = field(root, name);
         return node.isEmpty() ? "" : text(node.get());
     }
 
-    /** Null when it is not there. */
+    /**
+ * Null if absent.
+ */
     @Nullable List<String> texts(String name) throws Senseless {
         return texts(root, name);
     }
 
-    /** Null when it is not there. */
+    /**
+ * Null if absent.
+ */
     @Nullable V2Permissions permissions(String name) throws Senseless {
         var node = field(root, name);
         if (node.isEmpty()) {

@@ -14,16 +14,17 @@ import turtlelab.node.state.Result;
 import turtlelab.node.state.v2.auth.V2AuthAnswer;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
 
-/** Proposes a change of users or roles and answers with what became of it. */
+/**
+ * A helper that proposes a user or role change and responds with its outcome.
+ */
 record AuthChanges(Replica replica) {
     void make(Context ctx, V2AuthCommand command) throws InterruptedException {
         tell(ctx, command, outcome(command));
     }
 
     /**
-     * Puts a user whose list of roles is there, but empty: etcd keeps that apart from no list. Two
-     * commands that every version knows do it, where a new one would stop older members.
-     */
+ * Puts a user with an empty role list, which etcd distinguishes from an absent one. Uses two existing commands, because a new command would stop older members.
+ */
     void putWithEmptyRoles(Context ctx, V2AuthCommand.PutUser put) throws InterruptedException {
         var create = new V2AuthCommand.CreateUser(put.name(), put.hash(), List.of());
         var outcome = outcome(create);
@@ -57,7 +58,7 @@ record AuthChanges(Replica replica) {
         switch (answer) {
             case V2AuthAnswer.Done() -> ctx.status(200).header("Content-Type", "application/json");
             case V2AuthAnswer.OfUser(var user, var created) -> {
-                // etcd knows that it created only when it was not told the roles.
+                // etcd reports 201 only if the request named no roles.
                 boolean told = created && command instanceof V2AuthCommand.PutUser;
                 Replies.json(ctx, told ? 201 : 200, AuthJson.changed(user));
             }

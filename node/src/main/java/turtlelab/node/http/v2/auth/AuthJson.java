@@ -9,7 +9,9 @@ import turtlelab.node.state.v2.auth.V2Permissions;
 import turtlelab.node.state.v2.auth.V2Role;
 import turtlelab.node.state.v2.auth.V2User;
 
-/** Users and roles in etcd's JSON, each with its newline; a list that was never given is null. */
+/**
+ * A serializer of users and roles in etcd's JSON, with a trailing newline. An unset list is null.
+ */
 final class AuthJson {
     private final GoJson json = new GoJson();
 
@@ -19,7 +21,9 @@ final class AuthJson {
         return new GoJson().begin().field("enabled", enabled).end() + "\n";
     }
 
-    /** A user with the names of the roles, as a change answers. */
+    /**
+ * A user with role names only, as returned by a change.
+ */
     static String changed(V2User user) {
         var writer = new AuthJson();
         writer.json.begin().field("user", user.name());
@@ -33,7 +37,9 @@ final class AuthJson {
         return writer.json + "\n";
     }
 
-    /** A user with whole roles. */
+    /**
+ * A user with full role definitions.
+ */
     static String of(V2User user, List<V2Role> roles) {
         var writer = new AuthJson();
         writer.user(user, roles);

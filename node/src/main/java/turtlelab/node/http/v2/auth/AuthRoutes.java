@@ -22,7 +22,9 @@ import turtlelab.node.state.v2.auth.V2AuthView;
 import turtlelab.node.state.v2.auth.V2Permissions;
 import turtlelab.node.state.v2.auth.V2Role;
 
-/** {@code /v2/auth}: only root may, once it is on. */
+/**
+ * The {@code /v2/auth} routes. They require root once auth is enabled.
+ */
 public final class AuthRoutes {
     private static final String PREFIX = "/v2/auth";
     private static final int MAX_BODY = 1 << 20;
@@ -40,7 +42,9 @@ public final class AuthRoutes {
         this.changes = new AuthChanges(replica);
     }
 
-    /** Answers for one user or one role. */
+    /**
+ * A handler for one user or role.
+ */
     private interface OfOne {
         void handle(Context ctx, String name) throws Exception;
     }
@@ -51,7 +55,9 @@ public final class AuthRoutes {
         collection(routes, "/roles", this::roles, this::role);
     }
 
-    /** A list, and below it its elements; both with or without a slash at the end. */
+    /**
+ * Registers a collection and its elements, with and without a trailing slash.
+ */
     private void collection(RoutesConfig routes, String path, Handler list, OfOne one) {
         Resource.of(PREFIX + path, "GET").register(routes, forRoot(list));
         Resource.anyMethod(PREFIX + path + "/*")

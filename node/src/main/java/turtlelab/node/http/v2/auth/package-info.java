@@ -1,4 +1,6 @@
-/** {@code /v2/auth}: users, roles, and whether they count. */
+/**
+ * The {@code /v2/auth} routes: users, roles, and enabling auth.
+ */
 @NullMarked
 package turtlelab.node.http.v2.auth;
 

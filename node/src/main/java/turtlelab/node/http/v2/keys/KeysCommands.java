@@ -5,9 +5,13 @@ import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Command.Condition;
 import turtlelab.node.state.v2.V2Command.Content;
 
-/** Which command a writing request means. */
+/**
+ * A translator of v2 write requests into commands.
+ */
 final class KeysCommands {
-    /** etcd counts nanoseconds in 63 bits; what lies beyond never expires. */
+    /**
+ * etcd counts nanoseconds in 63 bits; a later expiration means never.
+ */
     private static final long LAST_SECOND = Long.MAX_VALUE / 1_000_000_000L;
 
     private KeysCommands() {}
@@ -49,9 +53,8 @@ final class KeysCommands {
     }
 
     /**
-     * A creation refreshes nothing, so watchers hear of it. Decided before the proposal: entries of
-     * earlier versions keep their meaning.
-     */
+ * A create is never a refresh, so watchers are notified. Decided before the proposal, so that log entries of earlier versions keep their meaning.
+ */
     private static Content created(Content content) {
         return new Content(content.value(), content.dir(), content.expiresAtMillis(), false);
     }

@@ -7,7 +7,9 @@ import turtlelab.node.http.v2.keys.KeysRequest.Flags;
 import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.state.v2.V2Code;
 
-/** Checks the parameters of a keys request in etcd's order: the first that fails is the answer. */
+/**
+ * A validator of keys request parameters. It checks in etcd's order and reports the first failure.
+ */
 final class KeysParameters {
     private static final Set<String> TRUE = Set.of("1", "t", "T", "TRUE", "true", "True");
     private static final Set<String> FALSE = Set.of("0", "f", "F", "FALSE", "false", "False");
@@ -18,7 +20,9 @@ final class KeysParameters {
         this.form = form;
     }
 
-    /** A request is one or the other. */
+    /**
+ * The result of the validation.
+ */
     sealed interface Checked {
         record Good(KeysRequest request) implements Checked {}
 
@@ -26,10 +30,9 @@ final class KeysParameters {
     }
 
     /**
-     * Checks everything.
-     *
-     * @param path clean
-     */
+ * Validates all parameters.
+ * @param path already normalized
+ */
     static Checked check(String method, String path, GoForm form) {
         try {
             return new Checked.Good(new KeysParameters(form).request(method, path));
@@ -133,7 +136,9 @@ final class KeysParameters {
         }
     }
 
-    /** Leaves the checks early; never leaves this class. */
+    /**
+ * Aborts the validation; never escapes this class.
+ */
     private static final class BadParameter extends Exception {
         private static final long serialVersionUID = 1L;
         private final V2Code code;

@@ -10,12 +10,13 @@ import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
 
 /**
- * The one answer to one keys request: status, etcd's headers, body.
- *
+ * The response to a keys request: status, etcd's headers and body.
  * @param body JSON
  */
 public record KeysReply(int status, Map<String, String> headers, String body) {
-    /** The tree's own answer. */
+    /**
+ * The response for a result of the v2 store.
+ */
     static KeysReply result(
             Replica replica, V2Result result, boolean noValueOnSuccess, Instant now) {
         return switch (result) {
@@ -30,16 +31,20 @@ public record KeysReply(int status, Map<String, String> headers, String body) {
             }
             case V2Result.Error error -> error(replica, error);
             case V2Result.Expired _ ->
-                    throw new IllegalStateException("nobody asks for an expiry by HTTP");
+                    throw new IllegalStateException("an expiry cannot result from an HTTP request");
         };
     }
 
-    /** The request is wrong in itself; nobody looked at the tree. */
+    /**
+ * The response for a request rejected before it reached the store.
+ */
     static KeysReply refused(Replica replica, V2Code code, String cause) {
         return error(replica, new V2Result.Error(code, cause, 0));
     }
 
-    /** Agreement failed. */
+    /**
+ * The response for a Raft failure.
+ */
     static KeysReply failed(Replica replica, String cause) {
         return refused(replica, V2Code.RAFT_INTERNAL, cause);
     }

@@ -22,7 +22,9 @@ record KeysRequest(
         Optional<Boolean> prevExist,
         OptionalLong ttlSeconds) {
 
-    /** What is simply on or off. */
+    /**
+ * The boolean parameters.
+ */
     record Flags(
             boolean recursive,
             boolean sorted,

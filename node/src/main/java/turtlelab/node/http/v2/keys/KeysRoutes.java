@@ -17,7 +17,9 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Interest;
 import turtlelab.node.state.v2.V2Next;
 
-/** {@code /v2/keys}: reads, writes and watches of the v2 tree, each on a thread of its own. */
+/**
+ * The {@code /v2/keys} routes: reads, writes and watches of the v2 tree, one thread per request.
+ */
 public final class KeysRoutes {
     private static final String PREFIX = "/v2/keys";
 
@@ -84,7 +86,9 @@ public final class KeysRoutes {
         }
     }
 
-    /** From the next index on when none is given; one beyond counting is never reached. */
+    /**
+ * The first index to watch: the next one by default. One that overflows a long is never reached.
+ */
     private static long from(KeysRequest request, long index) {
         long asked = request.waitIndex();
         return asked == 0 ? index + 1 : asked < 0 ? Long.MAX_VALUE : asked;

@@ -17,7 +17,9 @@ import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Path;
 
-/** What {@code /v2/keys} answers, whoever carries question and answer. Any thread. */
+/**
+ * The transport-independent implementation of {@code /v2/keys}. Thread-safe.
+ */
 public final class KeysService {
     private final Replica replica;
     private final Time time;
@@ -33,35 +35,38 @@ public final class KeysService {
     }
 
     /**
-     * A request as it came.
-     *
-     * @param key decoded and as it stands, slashes and all, behind {@code /v2/keys}
-     */
+ * An unvalidated request.
+ * @param key the path after {@code /v2/keys}, decoded but not normalized
+ */
     public record Question(String method, String key, GoForm form, Caller caller) {
         private boolean isRead() {
             return method.equals("GET") || method.equals("HEAD");
         }
     }
 
-    /** How a question is answered. */
+    /**
+ * How a request is answered.
+ */
     public sealed interface Answer {
-        /** At once. */
+        /**
+ * An immediate reply.
+ */
         record Ready(KeysReply reply) implements Answer {}
 
         /**
-         * When the cluster has agreed, or the replica's deadline is over. The reply is made by
-         * whoever asks for it, because the thread that completes the promise has other duties.
-         */
+ * A reply after consensus or the replica's deadline. The consumer builds the reply, to keep that work off the thread that completes the future.
+ */
         record Later(CompletableFuture<Supplier<KeysReply>> reply) implements Answer {}
 
-        /** By events, when they happen: this is for who can wait. */
+        /**
+ * A watch, which needs a transport that can wait for events.
+ */
         record Events(KeysRequest request) implements Answer {}
     }
 
     /**
-     * Answers, or has the cluster asked. Never blocks while authentication is off; a password takes
-     * its time to be checked.
-     */
+ * Replies or starts a Raft operation. Never blocks while authentication is off; checking a password is slow.
+ */
     public Answer ask(Question question) throws InterruptedException {
         var method = question.method();
         var path = V2Path.clean(question.key());
@@ -76,7 +81,9 @@ public final class KeysService {
         };
     }
 
-    /** What was asked here, and what of it failed. */
+    /**
+ * The counters of received and failed requests.
+ */
     public RequestCounts requests() {
         return requests;
     }
@@ -95,12 +102,16 @@ public final class KeysService {
         };
     }
 
-    /** The replica broke its promise to answer in time. */
+    /**
+ * The reply when the replica misses its own deadline.
+ */
     KeysReply timedOut() {
         return failed(Reason.TIMED_OUT);
     }
 
-    /** etcd compares with the path as it stands, slashes and all. */
+    /**
+ * etcd matches permissions against the path without normalizing it.
+ */
     private boolean isAllowed(Question question, KeysRequest request) throws InterruptedException {
         return guard.mayReach(
                 question.caller(),
@@ -158,7 +169,7 @@ public final class KeysService {
                     KeysReply.refused(
                             replica, V2Code.INVALID_FORM, "etcdserver: request is too large");
             case Outcome.Applied(var other, _, _) ->
-                    throw new IllegalStateException("not an answer to a v2 command: " + other);
+                    throw new IllegalStateException("unexpected result of a v2 command: " + other);
             case Outcome.NotApplied(var refusal) ->
                     KeysReply.failed(replica, RaftFailures.text(refusal));
             case Outcome.Unknown(var reason) -> failed(reason);

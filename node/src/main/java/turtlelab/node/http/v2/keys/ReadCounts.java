@@ -3,7 +3,9 @@ package turtlelab.node.http.v2.keys;
 import java.util.concurrent.atomic.LongAdder;
 import turtlelab.node.state.v2.V2Result;
 
-/** How many reads of the v2 tree this member answered; any thread. */
+/**
+ * Counters of the v2 reads that this member served. Thread-safe.
+ */
 public final class ReadCounts {
     private final Count plain = new Count();
     private final Count recursive = new Count();
@@ -33,12 +35,16 @@ public final class ReadCounts {
         (result instanceof V2Result.Error ? count.failures : count.successes).increment();
     }
 
-    /** Of one key or one level of a directory. */
+    /**
+ * Reads of one key or one directory level.
+ */
     public Count plain() {
         return plain;
     }
 
-    /** Of a directory with all that is below it. */
+    /**
+ * Reads of a whole subtree.
+ */
     public Count recursive() {
         return recursive;
     }

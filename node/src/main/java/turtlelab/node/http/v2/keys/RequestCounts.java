@@ -6,8 +6,7 @@ import turtlelab.node.base.Count;
 import turtlelab.node.http.figures.Page;
 
 /**
- * Requests for v2 keys that were understood and allowed, and those of them that failed, as etcd
- * tells them at {@code etcd_http_…}. Any thread.
+ * Counters of valid, authorized v2 key requests and their failures, exported as {@code etcd_http_…}. Thread-safe.
  */
 public final class RequestCounts {
     private static final int FIRST_FAILURE = 400;
@@ -21,7 +20,9 @@ public final class RequestCounts {
         received.computeIfAbsent(method, _ -> new Count()).one();
     }
 
-    /** Gives the reply back. */
+    /**
+ * Counts the reply if it is a failure, and returns it.
+ */
     KeysReply answered(String method, KeysReply reply) {
         if (reply.status() >= FIRST_FAILURE) {
             failed.computeIfAbsent(new Failure(method, reply.status()), _ -> new Count()).one();
@@ -29,7 +30,9 @@ public final class RequestCounts {
         return reply;
     }
 
-    /** Joins a page, once. */
+    /**
+ * Registers the metrics. Call once.
+ */
     public void addTo(Page page) {
         page.counters(
                 "etcd_http_received_total",

@@ -1,4 +1,6 @@
-/** {@code /v2/keys}: parameters to commands, results to answers. */
+/**
+ * The {@code /v2/keys} API: translates parameters to commands and results to responses.
+ */
 @NullMarked
 package turtlelab.node.http.v2.keys;
 

@@ -21,7 +21,9 @@ import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Counts;
 
-/** {@code /v2/stats}: this member, its followers, its store. */
+/**
+ * The {@code /v2/stats} routes: statistics of this member, its followers and its store.
+ */
 public final class StatsRoutes {
     private final Replica replica;
     private final Time time;
@@ -30,7 +32,9 @@ public final class StatsRoutes {
     private final Instant startTime;
     private final AtomicReference<Leadership> leadership;
 
-    /** What this member's v2 API counts by itself. */
+    /**
+ * The counters that are local to this member's v2 API.
+ */
     public record Counts(ReadCounts reads, WatchHub hub) {}
 
     public StatsRoutes(Replica replica, Time time, AppendTraffic traffic, Counts counts) {
@@ -48,12 +52,16 @@ public final class StatsRoutes {
         Resource.of("/v2/stats/store", "GET").register(routes, this::store);
     }
 
-    /** Notes when a leader came; who is not told notices with the next question. */
+    /**
+ * Records the time of a leader change. Without this call the next request records it.
+ */
     public void leads(MemberId leader) {
         leadership(leader);
     }
 
-    /** Whom this member follows, and when that was first noticed here. */
+    /**
+ * The current leader, and when this member first saw it.
+ */
     private record Leadership(MemberId leader, Instant since) {}
 
     private void self(Context ctx) {
@@ -78,7 +86,9 @@ public final class StatsRoutes {
         Replies.json(ctx, 200, json.toString());
     }
 
-    /** As in etcd a leader tells how fast it sends, a follower how fast it gets. */
+    /**
+ * As in etcd, a leader reports its send rate and a follower its receive rate.
+ */
     private void appends(GoJson json, Role role) {
         var received = traffic.received();
         var sent = traffic.sent();

@@ -11,14 +11,14 @@ import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Action;
 
 /**
- * What this member's v2 store has done since the start, under etcd's names {@code
- * etcd_debugging_store_*}. Writes and reads count their failures in; how many failed stands apart,
- * which etcd counts but never shows.
+ * The {@code etcd_debugging_store_*} metrics of this member's v2 store. Read and write totals include failures. Failures are also exported separately; etcd counts but never exports them.
  */
 public final class StoreMetrics {
     private StoreMetrics() {}
 
-    /** Joins a registry, once. */
+    /**
+ * Registers the metrics. Call once.
+ */
     public static void register(
             PrometheusRegistry registry, Replica replica, ReadCounts reads, WatchHub hub) {
         byAction(
@@ -64,7 +64,9 @@ public final class StoreMetrics {
                 .register(registry);
     }
 
-    /** Tells the figure of each action. */
+    /**
+ * A receiver of the count for each action.
+ */
     private interface Page {
         void tell(String action, long count);
     }

@@ -13,8 +13,7 @@ import turtlelab.node.http.v2.wire.EventJson;
 import turtlelab.node.state.v2.V2Result.Event;
 
 /**
- * The answer to a waiting request: headers at once, then one line of JSON for each event, without a
- * thread in between. Ends when the watcher does.
+ * The response to a v2 watch: headers at once, then one JSON line per event. It holds no thread while waiting, and ends with the watcher.
  */
 final class LongPoll implements Watcher.Client {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
@@ -39,7 +38,9 @@ final class LongPoll implements Watcher.Client {
         return new LongPoll(line, body, time);
     }
 
-    /** Silence is patience, but a client that does not read what is there is cut off. */
+    /**
+ * The idle timeout applies only during a write, to disconnect a client that does not read.
+ */
     @Override
     public boolean send(Event event) {
         line.restore();
@@ -48,7 +49,7 @@ final class LongPoll implements Watcher.Client {
             body.flush();
             return true;
         } catch (IOException e) {
-            LOG.debug("a watcher is gone", e);
+            LOG.debug("watch client disconnected", e);
             return false;
         } finally {
             line.stayOpen();
@@ -65,7 +66,9 @@ final class LongPoll implements Watcher.Client {
         return line;
     }
 
-    /** Completes when there is nothing more to come. */
+    /**
+ * Completes when the response has ended.
+ */
     CompletableFuture<Void> whenOver() {
         return end;
     }

@@ -16,12 +16,12 @@ import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2View;
 
 /**
- * Who waits for what. Each new event is looked at once, on the apply thread, and wakes the few
- * watchers that it concerns: they are found by path, so that thousands of others cost nothing. What
- * is woken runs on virtual threads.
+ * A registry of v2 watchers. Each event is examined once, on the apply thread. Matching watchers are looked up by path, so thousands of others cost nothing, and are run on virtual threads.
  */
 public final class WatchHub implements V2Listener, AutoCloseable {
-    /** The character behind the slash: what begins with a path and a slash sorts before it. */
+    /**
+ * The character after the slash: the exclusive upper bound of a directory's descendants.
+ */
     private static final char BEHIND_SLASH = '/' + 1;
 
     private final Supplier<V2View> views;
@@ -34,37 +34,43 @@ public final class WatchHub implements V2Listener, AutoCloseable {
     private final Executor threads = Thread.ofVirtual().name("v2-watch-", 0)::start;
     private volatile boolean closed;
 
-    /** Of the apply thread. */
+    /**
+ * Confined to the apply thread.
+ */
     private long seen;
 
-    /** Where a watcher sits; several may share a path. */
+    /**
+ * The registry key of a watcher; several may share a path.
+ */
     private record Seat(String path, long number) {}
 
     /**
-     * Nobody waits yet.
-     *
-     * @param views gives the newest state of the tree
-     */
+ * Creates an empty hub.
+ * @param views supplies the latest state of the tree
+ */
     public WatchHub(Supplier<V2View> views) {
         this.views = views;
         this.seen = views.get().index();
     }
 
-    /** How many are waiting now. */
+    /**
+ * The number of active watchers.
+ */
     public int watchers() {
         return count.get();
     }
 
-    /** How many ever waited. */
+    /**
+ * The total number of watch requests.
+ */
     public long requests() {
         return requests.sum();
     }
 
     /**
-     * Begins to watch: what there is already is sent on another thread.
-     *
-     * @return what can end it
-     */
+ * Starts a watch. Past events are sent on another thread.
+ * @return the watcher, for ending it
+ */
     Watcher open(Watcher.Order order, Watcher.Client client) {
         var seat = new Seat(order.interest().path(), numbers.incrementAndGet());
         var watcher = new Watcher(order, new Leaving(client, seat), views);
@@ -132,7 +138,9 @@ public final class WatchHub implements V2Listener, AutoCloseable {
         seats.values().forEach(Watcher::end);
     }
 
-    /** The client of a watcher, whose end also frees its seat. */
+    /**
+ * A client wrapper that unregisters its watcher when it ends.
+ */
     private final class Leaving implements Watcher.Client {
         private final Watcher.Client client;
         private final Seat seat;

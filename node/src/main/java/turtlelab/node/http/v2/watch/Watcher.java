@@ -8,9 +8,7 @@ import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2View;
 
 /**
- * One client that waits, as a cursor over the history: it holds no events and no thread. When it is
- * woken, a thread of its own sends what there is, however slowly the client reads; a client that
- * falls behind the history loses its stream, as in etcd.
+ * A v2 watch, implemented as a cursor over the event history: it holds no events and no thread. When woken it sends on its own thread, at the client's pace. A client that falls behind the history loses its stream, as in etcd.
  */
 public final class Watcher {
     private final V2Interest interest;
@@ -23,20 +21,23 @@ public final class Watcher {
     private boolean sending = true;
     private boolean over;
 
-    /** Where events go. Both may block while the client is slow. */
+    /**
+ * A receiver of events. Both methods may block on a slow client.
+ */
     interface Client {
-        /** False when the client can have no more. */
+        /**
+ * Returns false if the client can receive no more events.
+ */
         boolean send(Event event);
 
         void end();
     }
 
     /**
-     * How to watch.
-     *
-     * @param from the first index of interest
-     * @param stream whether to go on after the first event
-     */
+ * The options of a watch.
+ * @param from the first index of interest
+ * @param stream whether to continue after the first event
+ */
     public record Order(V2Interest interest, long from, boolean stream) {}
 
     Watcher(Order order, Client client, Supplier<V2View> views) {
@@ -52,9 +53,8 @@ public final class Watcher {
     }
 
     /**
-     * An event at this index concerns it, and none before that it was not offered; sends unless
-     * that is going on.
-     */
+ * Signals a matching event, and starts sending unless already doing so. All earlier matching events must have been offered.
+ */
     void offer(long index, Executor threads) {
         synchronized (this) {
             if (over || index <= examined) {
@@ -70,7 +70,9 @@ public final class Watcher {
         threads.execute(this::send);
     }
 
-    /** Sends all there is; the first time, from the index asked for. One thread at a time. */
+    /**
+ * Sends all available events, initially from the requested index. One thread at a time.
+ */
     void send() {
         while (isGoingOn()) {
             switch (views.get().next(interest, examined + 1)) {
@@ -90,7 +92,9 @@ public final class Watcher {
         }
     }
 
-    /** Ends it, whoever wants that. */
+    /**
+ * Ends the watch. Any thread may call it.
+ */
     void end() {
         synchronized (this) {
             if (over) {

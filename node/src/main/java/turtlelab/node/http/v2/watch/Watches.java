@@ -8,14 +8,18 @@ import turtlelab.node.http.v2.wire.Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2View;
 
-/** Lets requests wait for events. */
+/**
+ * A service that turns HTTP requests into v2 watches.
+ */
 public final class Watches implements AutoCloseable {
     private final Replica replica;
     private final Time time;
     private final WatchHub hub;
     private final Hangups hangups = Hangups.start();
 
-    /** From now on the replica is listened to. */
+    /**
+ * Subscribes to the replica's v2 events.
+ */
     public Watches(Replica replica, Time time) {
         this.replica = replica;
         this.time = time;
@@ -23,16 +27,17 @@ public final class Watches implements AutoCloseable {
         replica.onV2(hub);
     }
 
-    /** Who waits, for statistics. */
+    /**
+ * The watcher registry, for statistics.
+ */
     public WatchHub hub() {
         return hub;
     }
 
     /**
-     * Answers with events as they come; the history reaches back far enough for the order.
-     *
-     * @param view the tree as the caller saw it
-     */
+ * Streams events to the client. The history must still contain the start index.
+ * @param view the tree as the caller saw it
+ */
     public void start(Context ctx, V2View view, Watcher.Order order) throws IOException {
         ctx.header("Content-Type", "application/json");
         Replies.moment(ctx::header, replica, view.index());

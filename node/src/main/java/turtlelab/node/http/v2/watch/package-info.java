@@ -1,4 +1,6 @@
-/** Watchers of the v2 tree: who waits, who is woken, how events reach a client (A.5). */
+/**
+ * Watches of the v2 tree: registration, matching and event delivery.
+ */
 @NullMarked
 package turtlelab.node.http.v2.watch;
 

@@ -4,7 +4,9 @@ import io.javalin.http.Context;
 import turtlelab.node.auth.Caller;
 import turtlelab.node.front.http.ClientLine;
 
-/** Who a request of v2 comes from: as its header says, else its certificate. */
+/**
+ * A resolver of a v2 request's caller: from the Authorization header, else from the client certificate.
+ */
 public final class Callers {
     private Callers() {}
 

@@ -5,7 +5,9 @@ import turtlelab.node.state.v2.V2Result.Error;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
 
-/** Events and errors of the v2 tree in etcd's JSON, each with its newline. */
+/**
+ * A serializer of v2 events and errors in etcd's JSON, with a trailing newline.
+ */
 public final class EventJson {
     private final GoJson json = new GoJson();
     private final long nowMillis;
@@ -14,7 +16,9 @@ public final class EventJson {
         this.nowMillis = now.toEpochMilli();
     }
 
-    /** An event; what is left of a TTL is counted from {@code now}. */
+    /**
+ * Serializes an event. The remaining TTL is relative to {@code now}.
+ */
     public static String of(Event event, Instant now) {
         var writer = new EventJson(now);
         writer.json.begin().field("action", event.action().word());

@@ -4,11 +4,15 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** Percent escapes as Go's {@code net/url} reads them. */
+/**
+ * A decoder of percent escapes that behaves like Go's {@code net/url}.
+ */
 public final class GoEscapes {
     private GoEscapes() {}
 
-    /** The first escape that is none, as Go would quote it. */
+    /**
+ * The first invalid escape, as Go would quote it.
+ */
     public static Optional<String> firstBad(String text) {
         for (int i = text.indexOf('%'); i >= 0; i = text.indexOf('%', i + 3)) {
             if (!isHex(text, i + 1) || !isHex(text, i + 2)) {
@@ -18,12 +22,16 @@ public final class GoEscapes {
         return Optional.empty();
     }
 
-    /** A path without its escapes; with them when one is broken. */
+    /**
+ * Decodes a path, or returns it unchanged if an escape is invalid.
+ */
     public static String decodePath(String text) {
         return text.indexOf('%') < 0 || firstBad(text).isPresent() ? text : decode(text);
     }
 
-    /** The same for a query, where a plus is a blank. */
+    /**
+ * The same for a query, where a plus is a space.
+ */
     public static String decodeQuery(String text) {
         return decodePath(text.replace('+', ' '));
     }

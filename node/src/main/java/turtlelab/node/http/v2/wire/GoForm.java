@@ -15,10 +15,14 @@ import org.jspecify.annotations.Nullable;
  * value of a name counts.
  */
 public final class GoForm {
-    /** Go reads no longer form. */
+    /**
+ * Go's limit for a form body.
+ */
     static final int MAX_BODY = 10 << 20;
 
-    /** Far more than v2 knows; a map of millions would cost a hundred times the body. */
+    /**
+ * Far more than v2 uses; a map of millions would take a hundred times the body's size.
+ */
     static final int MOST_NAMES = 1000;
 
     private static final String URL_ENCODED = "application/x-www-form-urlencoded";
@@ -26,13 +30,17 @@ public final class GoForm {
     private final Map<String, String> values = new LinkedHashMap<>();
     private @Nullable String failure;
 
-    /** What a request says. */
+    /**
+ * The parts of a request that carry parameters.
+ */
     public record Source(
             boolean bodyCounts, @Nullable String contentType, InputStream body, String query) {}
 
     private GoForm() {}
 
-    /** Reads everything; what cannot be read makes {@link #failure} speak. */
+    /**
+ * Parses all parameters. Errors are reported by {@link #failure}.
+ */
     public static GoForm read(Source source) throws IOException {
         var form = new GoForm();
         if (source.bodyCounts) {
@@ -42,7 +50,9 @@ public final class GoForm {
         return form;
     }
 
-    /** The first thing that went wrong, in Go's words. */
+    /**
+ * The first parse error, with Go's text.
+ */
     public Optional<String> failure() {
         return Optional.ofNullable(failure);
     }
@@ -99,7 +109,9 @@ public final class GoForm {
         failure = failure == null ? first : failure;
     }
 
-    /** What is wrong with the pair; null when it was taken. */
+    /**
+ * Stores the pair and returns null, or returns the error.
+ */
     private @Nullable String parsePair(String pair) {
         int equals = pair.indexOf('=');
         var name = equals < 0 ? pair : pair.substring(0, equals);

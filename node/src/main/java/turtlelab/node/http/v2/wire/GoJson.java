@@ -3,7 +3,9 @@ package turtlelab.node.http.v2.wire;
 import java.math.BigDecimal;
 import java.util.Collection;
 
-/** Writes JSON as Go's {@code encoding/json} does: fields in the order given, HTML escaped. */
+/**
+ * A JSON writer that imitates Go's {@code encoding/json}: fields in the given order, HTML escaped.
+ */
 public final class GoJson {
     private static final String HEX = "0123456789abcdef";
 
@@ -53,7 +55,9 @@ public final class GoJson {
         return this;
     }
 
-    /** A number as Go writes those between a millionth and ten to the 21st. */
+    /**
+ * Writes a number as Go does between 1e-6 and 1e21.
+ */
     public GoJson field(String name, double value) {
         name(name);
         text.append(
@@ -76,12 +80,16 @@ public final class GoJson {
         return endArray();
     }
 
-    /** A field only when it is not zero, as {@code omitempty} has it. */
+    /**
+ * Writes a field unless it is zero, like {@code omitempty}.
+ */
     public GoJson unlessZero(String name, long value) {
         return value == 0 ? this : field(name, value);
     }
 
-    /** A field only when it is not zero, as {@code omitempty} has it. */
+    /**
+ * Writes a field unless it is zero, like {@code omitempty}.
+ */
     public GoJson unlessZero(String name, double value) {
         return value == 0 ? this : field(name, value);
     }

@@ -6,7 +6,9 @@ import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeFormatterBuilder;
 import java.time.temporal.ChronoField;
 
-/** Times as Go writes them into JSON: RFC 3339 in UTC, zeros at the end of the fraction cut. */
+/**
+ * A formatter of times as in Go's JSON: RFC 3339 in UTC, without trailing zeros in the fraction.
+ */
 public final class GoTimeText {
     private static final DateTimeFormatter FORMAT =
             new DateTimeFormatterBuilder()

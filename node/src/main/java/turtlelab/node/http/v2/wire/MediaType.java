@@ -6,13 +6,14 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * A Content-Type as Go's {@code mime.ParseMediaType} reads it.
- *
+ * A Content-Type as parsed by Go's {@code mime.ParseMediaType}.
  * @param essence such as {@code application/json}, in lower case
- * @param failure what is wrong with it, in Go's words
+ * @param failure the parse error, with Go's text
  */
 public record MediaType(String essence, Optional<String> failure) {
-    /** What Go assumes when a request does not say. */
+    /**
+ * Go's default for a request without a content type.
+ */
     static final MediaType UNKNOWN = new MediaType("application/octet-stream", Optional.empty());
 
     private static final String TOKEN = "[^\\s()<>@,;:\\\\\"/\\[\\]?=]+";

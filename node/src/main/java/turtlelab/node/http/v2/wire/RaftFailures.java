@@ -3,7 +3,9 @@ package turtlelab.node.http.v2.wire;
 import turtlelab.node.consensus.Refusal;
 import turtlelab.node.replica.Outcome.Reason;
 
-/** What v2 says when agreement failed: etcd's server errors. */
+/**
+ * The etcd error texts that v2 returns for Raft failures.
+ */
 public final class RaftFailures {
     private RaftFailures() {}
 

@@ -5,9 +5,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.BiConsumer;
 import turtlelab.node.replica.Replica;
 
-/** Bodies with exactly the headers that etcd gives them. */
+/**
+ * Helpers that write v2 responses with exactly etcd's headers.
+ */
 public final class Replies {
-    /** Names the cluster on every answer of keys and members. */
+    /**
+ * The cluster ID header of every keys and members response.
+ */
     public static final String CLUSTER_ID = "X-Etcd-Cluster-Id";
 
     private Replies() {}
@@ -18,14 +22,18 @@ public final class Replies {
                 .result(body.getBytes(StandardCharsets.UTF_8));
     }
 
-    /** Answers before anybody has looked at the request; nobody will. */
+    /**
+ * Rejects a request from a filter and skips the remaining handlers.
+ */
     public static void refuse(Context ctx, Replica replica, int status, String body) {
         ctx.header(CLUSTER_ID, replica.clusterId().hex());
         json(ctx, status, body);
         ctx.skipRemainingHandlers();
     }
 
-    /** The headers that tell of which moment an answer of the keys API is. */
+    /**
+ * Sets the cluster ID, index and term headers of a keys response.
+ */
     public static void moment(BiConsumer<String, String> header, Replica replica, long index) {
         var status = replica.status();
         header.accept(CLUSTER_ID, replica.clusterId().hex());
@@ -34,12 +42,16 @@ public final class Replies {
         header.accept("X-Raft-Term", Long.toString(status.term()));
     }
 
-    /** The caller did not prove who he is, or may not do this; outside the keys API. */
+    /**
+ * Responds to an unauthenticated or unauthorized request outside the keys API.
+ */
     public static void unauthorized(Context ctx) {
         message(ctx, 401, "Insufficient credentials");
     }
 
-    /** A refusal outside the keys API; has no newline. */
+    /**
+ * Sends an error outside the keys API, without a trailing newline.
+ */
     public static void message(Context ctx, int status, String message) {
         json(ctx, status, new GoJson().begin().field("message", message).end().toString());
     }

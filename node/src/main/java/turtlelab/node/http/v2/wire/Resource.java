@@ -7,7 +7,9 @@ import io.javalin.http.HandlerType;
 import java.util.List;
 import turtlelab.node.http.GoText;
 
-/** One path with the methods that it knows; any other method is answered 405. */
+/**
+ * A path and its allowed methods. Any other method gets 405.
+ */
 public record Resource(String path, List<String> methods) {
     private static final List<HandlerType> ALL =
             List.of(
@@ -28,12 +30,16 @@ public record Resource(String path, List<String> methods) {
         return new Resource(path, ALL.stream().map(HandlerType::name).toList());
     }
 
-    /** The path alone. */
+    /**
+ * Registers the exact path.
+ */
     public void register(RoutesConfig routes, Handler handler) {
         add(routes, path, handler);
     }
 
-    /** The path and everything below it. */
+    /**
+ * Registers the path and everything below it.
+ */
     public void registerTree(RoutesConfig routes, Handler handler) {
         add(routes, path, handler);
         add(routes, path + "/*", handler);

@@ -7,8 +7,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 /**
- * Waits plainly for what the replica promised: a request has its own thread. The replica keeps its
- * deadline; the one here only makes sure that a broken promise holds nobody for ever.
+ * A helper that blocks a request's thread on a replica future. The replica enforces the deadline; the timeout here only guards against a future that never completes.
  */
 public final class Waiting {
     private static final long LAST_RESORT_SECONDS = 60;

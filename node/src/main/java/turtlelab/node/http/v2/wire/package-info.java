@@ -1,5 +1,5 @@
 /**
- * Go's forms, escapes, JSON and durations as v2 shows them, and answers with etcd's exact headers.
+ * The v2 wire format: Go's forms, escapes, JSON and durations, and etcd's exact response headers.
  */
 @NullMarked
 package turtlelab.node.http.v2.wire;

@@ -5,10 +5,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the versions of one key are: packed revisions (see {@link Packed}), ascending. Immutable
- * for its readers; the next history of a key shares the array of older versions with this one,
- * whose readers never look behind their own count. Small on purpose: there is one per key in the
- * heap.
+ * The packed revisions (see {@link Packed}) of one key's versions, ascending. Immutable for readers: a key's next history shares the array of older versions, but readers never look beyond their own count. Kept small because the heap holds one per key.
  */
 public final class KeyHistory {
     /** Stands for "no version". */
@@ -30,7 +27,9 @@ public final class KeyHistory {
         this.olderCount = olderCount;
     }
 
-    /** Since when a key exists, and how many puts ago; {@link #OVER} for a deleted one. */
+    /**
+ * A key's create revision and version; {@link #OVER} for a deleted key.
+ */
     public record Life(long createRevision, long version) {
         public static final Life OVER = new Life(0, 0);
     }
@@ -59,7 +58,9 @@ public final class KeyHistory {
         return !Packed.isDeletion(newest);
     }
 
-    /** The key's life as of its newest version. */
+    /**
+ * The key's generation as of its newest version.
+ */
     public Life life() {
         return new Life(createRevision, version);
     }
@@ -75,12 +76,10 @@ public final class KeyHistory {
     }
 
     /**
-     * Forgets what a compaction makes unreachable: of the versions at or before the revision only
-     * the last one stays, and not if it is a deletion before that revision.
-     *
-     * @param removed is told each version that goes
-     * @return null when nothing is left; this history when nothing went
-     */
+ * Drops compacted versions: of those at or before the revision only the last stays, unless it is a deletion before that revision.
+ * @param removed receives each dropped version
+ * @return null if nothing is left; this history if nothing was dropped
+ */
     public @Nullable KeyHistory compactedTo(long revision, LongConsumer removed) {
         var limit = Packed.lastOf(revision);
         var last = newest <= limit ? olderCount : olderUpTo(limit);

@@ -6,20 +6,15 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
 /**
- * All keys in order with their histories, in the heap: about 100 bytes for a key of 20, the names
- * of long ones outside it. Changed by the apply thread, read from any thread without locks.
- *
- * <p>It is a B+ tree whose nodes never change their shape: a new key replaces its leaf by a copy,
- * with one store into the parent; a new history for a known key is one store into the leaf. A
- * reader that holds a replaced node sees the tree of a moment ago, and that is enough: it has fixed
- * a published revision before it entered, and everything up to that was here by then. What is newer
- * it passes over. (A skip list takes three times the cache misses and 25 bytes more for each key.)
+ * An ordered in-memory index of all keys and their histories: about 100 bytes of heap for a 20-byte key, with long keys off-heap. The apply thread writes; any thread reads without locks. <p>It is a copy-on-write B+ tree: a new key replaces its leaf by a copy, with one store into the parent; a new history for a known key is one store into the leaf. A reader that holds a replaced node sees a slightly older tree. That is safe because it captured a published revision first, everything up to which was already indexed, and it ignores newer versions. (A skip list has three times the cache misses and takes 25 more bytes per key.)
  */
 public final class KeyIndex {
     private static final int FULL = 64;
     private static final int MOST_LEVELS = 32;
 
-    /** A history, the places of it and its name in a leaf, and what its deletion will add. */
+    /**
+ * A history, its two slots in a leaf, and what its tombstone will add.
+ */
     private static final int ENTRY_BYTES = 88;
 
     private final Names names;
@@ -28,17 +23,18 @@ public final class KeyIndex {
     private volatile int keys;
     private volatile long heapBytes;
 
-    /** What it took when a successor began to take more; negative before. */
+    /**
+ * The off-heap size when a successor was created; negative until then.
+ */
     private volatile long outsideAtLast = -1;
 
     private final KeyNode[] path = new KeyNode[MOST_LEVELS];
     private final int[] steps = new int[MOST_LEVELS];
 
     /**
-     * Without any keys yet.
-     *
-     * @param room for long names
-     */
+ * Creates an empty index.
+ * @param room allocates memory for long keys
+ */
     public KeyIndex(NameRoom room) {
         this(new Names(room), null);
     }
@@ -49,15 +45,16 @@ public final class KeyIndex {
     }
 
     /**
-     * An index that is to take the place of this one, which changes no more: long names that both
-     * know are there once. To be filled, and then {@link #settle settled}.
-     */
+ * An index that replaces this one, which must no longer change; they share common long keys. Fill it, then call {@link #settle}.
+ */
     public KeyIndex successor() {
         outsideAtLast = names.pieceBytes();
         return new KeyIndex(names, this);
     }
 
-    /** What only the one before knew is of no use any more, but for those who still read there. */
+    /**
+ * Releases the keys that only the predecessor had; its current readers can still use them.
+ */
     public void settle() {
         if (before != null) {
             for (var walk = before.behind(null); walk.next(); ) {
@@ -72,7 +69,9 @@ public final class KeyIndex {
         return keys;
     }
 
-    /** What it takes. Any thread. */
+    /**
+ * Its memory use. Any thread.
+ */
     public KeyMemory memory() {
         var last = outsideAtLast;
         return new KeyMemory(heapBytes, last < 0 ? names.pieceBytes() : last);
@@ -96,7 +95,9 @@ public final class KeyIndex {
         return position < 0 ? null : node.name(position);
     }
 
-    /** The index takes the key's array as its own. */
+    /**
+ * The index takes ownership of the key's array.
+ */
     public void put(byte[] key, KeyHistory history) {
         var depth = descend(key);
         var leaf = path[depth];
@@ -153,12 +154,16 @@ public final class KeyIndex {
         replace(depth, smaller);
     }
 
-    /** Whether long names keep so much more memory than their own that it is worth moving them. */
+    /**
+ * Whether off-heap keys are fragmented enough to be worth repacking.
+ */
     public boolean isLoose() {
         return names.isLoose();
     }
 
-    /** Moves the name that a walk is at, if it keeps much memory for little. Apply thread. */
+    /**
+ * Moves the key at the cursor if its slab is sparse. Apply thread.
+ */
     public void tidy(Walk walk) {
         var moved = names.moved(walk.name());
         if (moved != null) {
@@ -169,7 +174,9 @@ public final class KeyIndex {
         }
     }
 
-    /** Walks over the keys of a range, ascending. */
+    /**
+ * A cursor over the keys of a range, ascending.
+ */
     public Walk in(KeyRange range) {
         var from = range.key().raw();
         if (range.isOpen()) {
@@ -179,13 +186,17 @@ public final class KeyIndex {
         return new Walk(from, to);
     }
 
-    /** Walks over the keys behind the given one, ascending; over all keys for null. */
+    /**
+ * A cursor over the keys after the given one, ascending; over all keys for null.
+ */
     public Walk behind(byte @Nullable [] key) {
         var from = key == null ? new byte[0] : Arrays.copyOf(key, key.length + 1);
         return new Walk(from, null);
     }
 
-    /** Notes the way from the root to the key's leaf; gives the leaf's depth. */
+    /**
+ * Records the path from the root to the key's leaf; returns the leaf's depth.
+ */
     private int descend(byte[] key) {
         var node = root;
         var depth = 0;
@@ -223,7 +234,9 @@ public final class KeyIndex {
         }
     }
 
-    /** Where a walk stands. {@link #next} first; used by one thread. */
+    /**
+ * A cursor over the index. Call {@link #next} first. Not thread-safe.
+ */
     public final class Walk {
         private final byte @Nullable [] end;
         private KeyNode leaf = root;
@@ -248,7 +261,9 @@ public final class KeyIndex {
             return end == null || Names.compare(name(), end) < 0;
         }
 
-        /** Not to be written to: the index's own array, or a copy of a long name. */
+        /**
+ * Read-only: the index's own array, or a copy of a long key.
+ */
         public byte[] key() {
             return Names.bytes(name());
         }
@@ -262,10 +277,8 @@ public final class KeyIndex {
         }
 
         /**
-         * Goes to the first key at or behind the given one in its leaf, and notes with which key
-         * the next leaf begins. A leaf may begin with earlier keys: it takes over an empty
-         * neighbour's.
-         */
+ * Seeks to the first key at or after the given one in its leaf, and records where the next leaf starts. A leaf may start with earlier keys, since it takes over an empty neighbour's range.
+ */
         private void enter(byte[] key) {
             var node = root;
             leafEnd = null;

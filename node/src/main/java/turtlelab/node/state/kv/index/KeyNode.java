@@ -5,10 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * A node of the {@link KeyIndex}. A leaf holds names of keys (see {@link Names}) and their
- * histories; an inner node holds children and, between each two of them, an array: no name in the
- * second comes before it, all in the first do. Names never change; histories and children are
- * replaced one by one, by the one writer, visible to any reader at once.
+ * A node of the {@link KeyIndex}. A leaf holds keys (see {@link Names}) and their histories. An inner node holds children and a separator between each pair: all keys of the left child sort before it, and none of the right. Keys never change; the single writer replaces histories and children one by one, visible to readers at once.
  */
 final class KeyNode {
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Object[].class);
@@ -39,12 +36,16 @@ final class KeyNode {
         return slots.length;
     }
 
-    /** A name of a leaf. */
+    /**
+ * A key of a leaf.
+ */
     Object name(int position) {
         return names[position];
     }
 
-    /** What an inner node has between a child and the next one. */
+    /**
+ * The separator between a child of an inner node and the next.
+ */
     byte[] separator(int position) {
         return (byte[]) names[position];
     }
@@ -95,7 +96,9 @@ final class KeyNode {
         return new KeyNode(inserted(names, position, name), inserted(slots, position, history));
     }
 
-    /** A leaf with an equal name in the place of one. */
+    /**
+ * A leaf with one key replaced by an equal copy.
+ */
     KeyNode renamed(int position, Object name) {
         var renamed = names.clone();
         renamed[position] = name;
@@ -123,7 +126,9 @@ final class KeyNode {
                 Arrays.copyOfRange(names, from, lastName), Arrays.copyOfRange(slots, from, to));
     }
 
-    /** What parts {@code part(0, at)} from the rest. */
+    /**
+ * The separator between {@code part(0, at)} and the rest.
+ */
     byte[] separatorAt(int at) {
         return isLeaf() ? Names.separator(names[at - 1], names[at]) : separator(at - 1);
     }

@@ -4,8 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * A key's name in a piece of memory outside the heap, where the collector neither looks through it
- * nor moves it. It stays readable for whoever holds it.
+ * A key in an off-heap slab, which the garbage collector neither scans nor moves. It stays readable while it is referenced.
  */
 final class LongName {
     private final NamePiece piece;
@@ -42,7 +41,9 @@ final class LongName {
                 : (at(differs) & 0xff) - (name[differs] & 0xff);
     }
 
-    /** The shortest start of this name that comes behind another one, which comes before it. */
+    /**
+ * The shortest prefix of this key that sorts after the given smaller key.
+ */
     byte[] startBehind(byte[] earlier) {
         return start(mismatch(earlier) + 1);
     }

@@ -4,8 +4,7 @@ import java.lang.foreign.MemorySegment;
 import java.lang.foreign.ValueLayout;
 
 /**
- * A piece of memory that is filled with names from its start on. Nothing in it is written twice:
- * readers may still be at a name that the index has forgotten. Its counts are the apply thread's.
+ * An append-only block of memory for keys. Nothing is overwritten, since readers may still use a key that the index has dropped. Only the apply thread uses its counters.
  */
 final class NamePiece {
     private final MemorySegment memory;
@@ -36,7 +35,9 @@ final class NamePiece {
         return added;
     }
 
-    /** Somebody else holds one of its names, too. */
+    /**
+ * Counts one more reference to a key.
+ */
     void share(LongName name) {
         live += name.length();
     }
@@ -49,7 +50,9 @@ final class NamePiece {
         return live == 0;
     }
 
-    /** Whether less than half of it is still of use. */
+    /**
+ * Whether less than half of it is live.
+ */
     boolean isSparse() {
         return live < size() / 2;
     }

@@ -4,14 +4,17 @@ import java.lang.foreign.MemorySegment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives memory for long names of keys, in pieces. There is nothing to give back: a piece is free
- * when nobody can reach it any more.
+ * An allocator of slabs for long keys. Slabs are not returned; they are freed once unreachable.
  */
 @FunctionalInterface
 public interface NameRoom {
-    /** None but the heap. */
+    /**
+ * Allocates nothing, so all keys stay on the heap.
+ */
     NameRoom HEAP = _ -> null;
 
-    /** A new piece of that many bytes, for any thread; null when there is no more to be had. */
+    /**
+ * A new slab of that size, usable from any thread; null if memory is exhausted.
+ */
     @Nullable MemorySegment take(int bytes);
 }

@@ -4,15 +4,12 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The names that a {@link KeyIndex} holds, or two while one takes the other's place. A short one is
- * its array, as it came; a long one is a {@link LongName} while there is room for it, so that many
- * of them cost the collector nothing. Two classes without a common one of their own: a short name
- * must not cost an object more.
- *
- * <p>Names are written and counted by the apply thread, read by any.
+ * The key storage of a {@link KeyIndex}, or of two while one replaces the other. A short key is its original array; a long one is a {@link LongName} while off-heap memory lasts, which spares the garbage collector. They share no wrapper type, so a short key costs no extra object. <p>The apply thread writes and counts keys; any thread reads.
  */
 final class Names {
-    /** From here on the memory for a name is worth an object that points to it. */
+    /**
+ * The length from which off-heap storage is worth its handle object.
+ */
     static final int LONG = 128;
 
     private static final int PIECE_BYTES = 256 * 1024;
@@ -38,25 +35,30 @@ final class Names {
                 : ((LongName) name).compareTo(other);
     }
 
-    /** Not to be written to: a short name is the index's own array. */
+    /**
+ * Read-only: a short key is the index's own array.
+ */
     static byte[] bytes(Object name) {
         return name instanceof byte[] bytes ? bytes : ((LongName) name).bytes();
     }
 
     /**
-     * What parts a name from the one before it, in the heap: the name, or as much of a long one as
-     * it takes. So an inner node keeps no piece from being freed.
-     */
+ * An on-heap separator between a key and the previous one: the key, or the shortest sufficient prefix of a long one. So inner nodes pin no slab.
+ */
     static byte[] separator(Object before, Object name) {
         return name instanceof byte[] bytes ? bytes : ((LongName) name).startBehind(bytes(before));
     }
 
-    /** About how many bytes of the heap a name takes. */
+    /**
+ * The estimated heap size of a key.
+ */
     static int heapBytes(Object name) {
         return name instanceof byte[] bytes ? ARRAY_HEADER + bytes.length : LONG_NAME;
     }
 
-    /** What a name is to be in the index, which takes the array as its own. */
+    /**
+ * The stored form of a key. Takes ownership of the array.
+ */
     Object keep(byte[] name) {
         if (name.length < LONG) {
             return name;
@@ -66,10 +68,9 @@ final class Names {
     }
 
     /**
-     * As {@link #keep(byte[])}, for one index more that is to hold a name.
-     *
-     * @param known what it is in the other one, if it is there
-     */
+ * As {@link #keep(byte[])}, for a second index.
+ * @param known the key's stored form in the other index, if present
+ */
     Object keep(byte[] name, @Nullable Object known) {
         if (name.length < LONG || known == null) {
             return keep(name);
@@ -81,7 +82,9 @@ final class Names {
         return known;
     }
 
-    /** An index holds a name no more. */
+    /**
+ * Releases one index's reference to a key.
+ */
     void forget(Object name) {
         if (name instanceof LongName outside) {
             liveBytes -= outside.length();
@@ -90,17 +93,23 @@ final class Names {
         }
     }
 
-    /** Memory outside the heap that names keep from being freed, in bytes. Any thread. */
+    /**
+ * The off-heap bytes that keys pin. Any thread.
+ */
     long pieceBytes() {
         return pieceBytes;
     }
 
-    /** Whether moving names together would free at least half of the memory. */
+    /**
+ * Whether repacking keys would free at least half of the memory.
+ */
     boolean isLoose() {
         return pieceBytes > 2 * liveBytes + 2 * PIECE_BYTES;
     }
 
-    /** The name in a better place, where it keeps much memory for little; else null. */
+    /**
+ * A copy of the key in another slab if its own is sparse; otherwise null.
+ */
     @Nullable LongName moved(Object name) {
         return name instanceof LongName outside
                         && outside.piece() != open
@@ -133,7 +142,9 @@ final class Names {
         return next;
     }
 
-    /** Asking in vain takes time: it is not done for each name. */
+    /**
+ * A failed allocation is slow, so it is not retried for every key.
+ */
     private @Nullable NamePiece taken(int bytes) {
         if (withoutAsking > 0) {
             withoutAsking--;

@@ -1,9 +1,7 @@
 package turtlelab.node.state.kv.index;
 
 /**
- * A version's place as one number, its <em>packed revision</em>: 39 bits main revision, 23 bits its
- * number within the revision, 1 bit whether it is a deletion. Packed revisions compare like
- * revisions.
+ * The encoding of a version's revision in one long: 39 bits main revision, 23 bits sub-revision, 1 tombstone bit. Packed revisions compare like revisions.
  */
 public final class Packed {
     public static final int MAX_SUB = (1 << 23) - 1;
@@ -13,7 +11,9 @@ public final class Packed {
 
     private Packed() {}
 
-    /** The place of one version. */
+    /**
+ * Packs a revision.
+ */
     public static long revision(long main, int sub, boolean deletion) {
         if (main > MAX_MAIN || sub > MAX_SUB) {
             throw new IllegalStateException("revision " + main + "/" + sub + " is out of range");
@@ -21,12 +21,16 @@ public final class Packed {
         return main << MAIN_SHIFT | (long) sub << 1 | (deletion ? 1 : 0);
     }
 
-    /** The main revision of a place. */
+    /**
+ * The main revision.
+ */
     public static long mainOf(long packed) {
         return packed >>> MAIN_SHIFT;
     }
 
-    /** The number of a place within its main revision. */
+    /**
+ * The sub-revision.
+ */
     public static int subOf(long packed) {
         return (int) (packed >>> 1) & MAX_SUB;
     }
@@ -36,7 +40,9 @@ public final class Packed {
         return (packed & 1) == 1;
     }
 
-    /** The greatest place of a main revision. */
+    /**
+ * The greatest packed revision within a main revision.
+ */
     public static long lastOf(long main) {
         return main << MAIN_SHIFT | (1 << MAIN_SHIFT) - 1;
     }

@@ -1,4 +1,6 @@
-/** Which keys history knows and where their versions are, in memory. */
+/**
+ * The in-memory index from keys to their revisions.
+ */
 @NullMarked
 package turtlelab.node.state.kv.index;
 

@@ -7,7 +7,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
-/** The durable form of users and roles: kind, then texts and lists of texts with their lengths. */
+/**
+ * The stored encoding of v2 users and roles: kind, then length-prefixed strings and lists.
+ */
 final class AccountCodec {
     private static final byte USER = 1;
     private static final byte ROLE = 2;
@@ -17,7 +19,9 @@ final class AccountCodec {
 
     private AccountCodec() {}
 
-    /** One or the other. */
+    /**
+ * A user or a role.
+ */
     sealed interface Account {
         record User(V2User user) implements Account {}
 
@@ -67,7 +71,9 @@ final class AccountCodec {
         };
     }
 
-    /** What came with the creation of a role stands behind the rest, if anything came. */
+    /**
+ * The grant and revoke lists given at creation, if any, follow the other fields.
+ */
     private static V2Role role(ByteBuffer in) {
         var name = text(in);
         var permissions = permissions(in);

@@ -1,6 +1,8 @@
 package turtlelab.node.state.v2.auth;
 
-/** What became of a {@link V2AuthCommand}. */
+/**
+ * The result of a {@link V2AuthCommand}.
+ */
 public sealed interface V2AuthAnswer {
     record Done() implements V2AuthAnswer {}
 
@@ -13,7 +15,9 @@ public sealed interface V2AuthAnswer {
     /** Nothing changed; the text is etcd's. */
     record Refused(Why why, String text) implements V2AuthAnswer {}
 
-    /** The kinds of refusals. */
+    /**
+ * The reason for a rejection.
+ */
     enum Why {
         SENSELESS,
         FORBIDDEN,

@@ -4,8 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A change of users and roles. Passwords come hashed: salt is chance, and hashing takes long, so
- * both belong to the proposer.
+ * A change of users and roles. The proposer hashes passwords, because salts are random and hashing is slow.
  */
 public sealed interface V2AuthCommand {
     /**
@@ -31,7 +30,9 @@ public sealed interface V2AuthCommand {
 
     record CreateRole(V2Role role) implements V2AuthCommand {}
 
-    /** Null when there is nothing of the kind. */
+    /**
+ * Changes permissions; a null {@code grant} or {@code revoke} means none.
+ */
     record ChangeRole(String name, @Nullable V2Permissions grant, @Nullable V2Permissions revoke)
             implements V2AuthCommand {}
 

@@ -11,11 +11,12 @@ import turtlelab.node.state.v2.V2Store;
 import turtlelab.node.state.v2.auth.V2AuthAnswer.Why;
 
 /**
- * Users and roles with the rules that hold for them. Deterministic; apply thread, except for {@link
- * #view}. Every change is in the store at once.
+ * A store of v2 users and roles that enforces etcd's rules. Deterministic; apply thread only, except for {@link #view}. Changes are written through immediately.
  */
 public final class V2AuthStore {
-    /** etcd makes directories of its tree before the first change: so many indexes. */
+    /**
+ * The indexes that etcd uses to create its auth directories before the first change.
+ */
     private static final int PREPARATION = 4;
 
     private static final Bytes ENABLED = Bytes.utf8("enabled");
@@ -29,7 +30,9 @@ public final class V2AuthStore {
     private int steps;
     private V2AuthView view;
 
-    /** What a store holds. */
+    /**
+ * Loads the accounts from a store.
+ */
     public V2AuthStore(V2Store store) {
         this.store = store;
         store.forEach(
@@ -51,13 +54,14 @@ public final class V2AuthStore {
     }
 
     /**
-     * An answer and its price.
-     *
-     * @param steps how far etcd's index rises, since etcd keeps all this in its v2 tree
-     */
+ * The outcome of a command.
+ * @param steps how far etcd's index rises, since etcd keeps accounts in its v2 tree
+ */
     public record Applied(V2AuthAnswer answer, int steps) {}
 
-    /** Makes a change or says why not. */
+    /**
+ * Applies or rejects a change.
+ */
     public Applied apply(V2AuthCommand command) {
         steps = 0;
         var answer =

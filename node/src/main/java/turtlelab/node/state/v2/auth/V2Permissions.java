@@ -6,8 +6,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.state.v2.V2Path;
 
 /**
- * Patterns of keys: a key as it is, or with {@code *} at the end whatever begins so. A list that
- * was never given is null, which etcd tells from an empty one.
+ * Key patterns for reading and writing: an exact key, or a prefix followed by {@code *}. A list that was never set is null, which etcd distinguishes from empty.
  */
 public record V2Permissions(@Nullable List<String> read, @Nullable List<String> write) {
     public static final V2Permissions NONE = new V2Permissions(null, null);
@@ -23,7 +22,9 @@ public record V2Permissions(@Nullable List<String> read, @Nullable List<String> 
         return (read == null || read.isEmpty()) && (write == null || write.isEmpty());
     }
 
-    /** What stands in {@code granted} as well as here, as etcd words it; or empty. */
+    /**
+ * The first duplicate permission in {@code granted}, in etcd's wording; or empty.
+ */
     String twice(V2Permissions granted) {
         var reading = twice(read, granted.read);
         if (!reading.isEmpty()) {

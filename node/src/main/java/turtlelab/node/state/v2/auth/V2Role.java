@@ -4,10 +4,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What whoever has this role may read and write.
- *
- * @param grant what came with its creation under this name: nothing, but etcd tells it with the
- *     role until it is changed; null when none came
+ * A v2 role and its permissions.
+ * @param grant the grant list sent at creation, or null; it has no effect, but etcd returns it until the role is changed
  * @param revoke likewise
  */
 public record V2Role(
@@ -18,13 +16,17 @@ public record V2Role(
     /** The role that may do everything; it always exists and never changes. */
     public static final String ROOT = "root";
 
-    /** The role of whoever does not say who he is. */
+    /**
+ * The role of unauthenticated clients.
+ */
     public static final String GUEST = "guest";
 
     static final V2Role OF_ROOT = new V2Role(ROOT, V2Permissions.ALL);
     static final V2Role FIRST_GUEST = new V2Role(GUEST, V2Permissions.ALL);
 
-    /** A role that was created without words about a change. */
+    /**
+ * A role created without grant or revoke lists.
+ */
     public V2Role(String name, V2Permissions permissions) {
         this(name, permissions, null, null);
     }

@@ -7,9 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A user of the v2 API.
- *
- * @param hash of the password, by bcrypt
- * @param roles null when none were ever named, which etcd tells from an empty list
+ * @param hash the bcrypt hash of the password
+ * @param roles null if never set, which etcd distinguishes from an empty list
  */
 public record V2User(String name, String hash, @Nullable List<String> roles) {
     /** The user who may do everything, and must exist before authentication can be on. */
@@ -19,7 +18,9 @@ public record V2User(String name, String hash, @Nullable List<String> roles) {
         roles = roles == null ? null : List.copyOf(roles);
     }
 
-    /** The roles in force: root has its own role, whatever was said. */
+    /**
+ * The effective roles; root always has the root role.
+ */
     public List<String> effectiveRoles() {
         var all = new ArrayList<String>(roles == null ? List.of() : roles);
         if (name.equals(ROOT) && !all.contains(V2Role.ROOT)) {

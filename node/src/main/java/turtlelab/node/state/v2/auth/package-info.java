@@ -1,4 +1,6 @@
-/** Users and roles of the v2 API: who may do what, replicated. */
+/**
+ * Replicated users, roles and permissions of the v2 API.
+ */
 @NullMarked
 package turtlelab.node.state.v2.auth;
 

@@ -14,7 +14,9 @@ import turtlelab.node.state.v2.V2Action;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
 
-/** The durable form of one event: action, refresh, index, the node, and the node before. */
+/**
+ * The stored encoding of a v2 event: action, refresh, index, the node, and the previous node.
+ */
 final class EventCodec {
     /** In the order of their numbers on disk, which never change. */
     private static final List<V2Action> ACTIONS =
@@ -42,7 +44,7 @@ final class EventCodec {
                 write(out, event.previous());
             }
         } catch (IOException e) {
-            throw new UncheckedIOException("memory refused to be written", e);
+            throw new UncheckedIOException("cannot encode a v2 event", e);
         }
         return Bytes.wrap(bytes.toByteArray());
     }
@@ -56,7 +58,7 @@ final class EventCodec {
             var previous = in.readBoolean() ? node(in) : null;
             return new Event(action, node, previous, refresh, index);
         } catch (IOException e) {
-            throw new UncheckedIOException("a v2 event that is not whole", e);
+            throw new UncheckedIOException("truncated v2 event", e);
         }
     }
 

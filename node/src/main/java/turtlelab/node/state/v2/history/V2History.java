@@ -12,18 +12,15 @@ import turtlelab.node.state.v2.V2Result.Node;
 import turtlelab.node.state.v2.V2Store;
 
 /**
- * The newest changes of the v2 tree, one slot for each index, at most a thousand as in etcd. Equal
- * on all members, and saved with the tree: a restarted member, or one that got the tree as an
- * image, answers watchers from the past as the others do.
- *
- * <p>Written by the apply thread; read by anybody through a {@link Moment}. Slots are immutable and
- * know their index, so a reader sees at once that the one it wanted has been written over.
+ * A ring buffer of the newest v2 changes, one slot per index, at most a thousand as in etcd. It is equal on all members and saved with the tree, so a member serves past events after a restart or snapshot too. <p>The apply thread writes; any thread reads through a {@link Moment}. Slots are immutable and hold their index, so a reader detects an overwritten one.
  */
 public final class V2History {
     /** etcd's bound. */
     public static final int MOST_EVENTS = 1000;
 
-    /** Our own bound: so many characters of values may the events hold together. */
+    /**
+ * turtled's own limit on the total characters of all values.
+ */
     public static final long MOST_CHARACTERS = 16 << 20;
 
     private final @Nullable Slot[] ring = new @Nullable Slot[MOST_EVENTS];
@@ -46,10 +43,9 @@ public final class V2History {
     }
 
     /**
-     * As it was saved last.
-     *
-     * @param index the tree's
-     */
+ * Loads the last saved history.
+ * @param index the tree's index
+ */
     public static V2History load(V2Store store, long index) {
         var history = new V2History();
         history.newest = index;
@@ -70,7 +66,9 @@ public final class V2History {
         append(new Slot(newest + 1, event));
     }
 
-    /** The next index went to something that is no key. */
+    /**
+ * Skips an index that was not used for a key.
+ */
     public void skip() {
         append(new Slot(newest + 1, null));
     }
@@ -121,7 +119,9 @@ public final class V2History {
         return Bytes.wrap(ByteBuffer.allocate(Long.BYTES).putLong(index).array());
     }
 
-    /** The history at one moment: it ends there, and may begin later when it is read late. */
+    /**
+ * A view of the history up to a fixed index. Its oldest events may be gone by the time it is read.
+ */
     public record Moment(V2History history, long oldest, long newest) {
         /** See {@link turtlelab.node.state.v2.V2View#next}. */
         public V2Next next(V2Interest interest, long from) {

@@ -1,4 +1,6 @@
-/** The newest events of the v2 tree, for watchers that come late. */
+/**
+ * The newest events of the v2 tree, for watches that start at a past index.
+ */
 @NullMarked
 package turtlelab.node.state.v2.history;
 

@@ -4,7 +4,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Which paths differ from what was saved last. Apply thread only. */
+/**
+ * The set of paths changed since the last save. Apply thread only.
+ */
 final class Changes {
     private final Set<String> paths = new LinkedHashSet<>();
     private boolean any;
@@ -23,7 +25,9 @@ final class Changes {
         return any;
     }
 
-    /** The paths, which from now on count as saved. */
+    /**
+ * Returns the paths and marks them as saved.
+ */
     List<String> take() {
         var taken = List.copyOf(paths);
         paths.clear();

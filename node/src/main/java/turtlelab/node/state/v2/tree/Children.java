@@ -40,12 +40,16 @@ final class Children implements Iterable<Children.Entry> {
         return null;
     }
 
-    /** The same with the name standing for this node. */
+    /**
+ * A copy with the name mapped to this node.
+ */
     Children with(String name, V2Node node) {
         return new Children(put(root, name, node));
     }
 
-    /** The same without the name. */
+    /**
+ * A copy without the name.
+ */
     Children without(String name) {
         return new Children(remove(root, name));
     }
@@ -95,7 +99,9 @@ final class Children implements Iterable<Children.Entry> {
         return first;
     }
 
-    /** The entry's name between these two sides, whose heights differ by two at most. */
+    /**
+ * Joins two subtrees, whose heights differ by at most two, under the entry and rebalances.
+ */
     private static Entry balanced(Entry at, @Nullable Entry left, @Nullable Entry right) {
         int lean = height(left) - height(right);
         if (lean > 1 && left != null) {
@@ -125,7 +131,9 @@ final class Children implements Iterable<Children.Entry> {
         return entry == null ? 0 : entry.height;
     }
 
-    /** Keeps the way back up to the entries not yet visited. */
+    /**
+ * An in-order iterator with a stack of unvisited ancestors.
+ */
     private static final class InOrder implements Iterator<Entry> {
         private final ArrayDeque<Entry> pending = new ArrayDeque<>();
 

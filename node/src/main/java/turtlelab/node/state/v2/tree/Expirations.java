@@ -3,7 +3,9 @@ package turtlelab.node.state.v2.tree;
 import java.util.Comparator;
 import java.util.TreeSet;
 
-/** What expires when, soonest first; equal times in the order of their paths. Apply thread only. */
+/**
+ * A queue of expiring paths, ordered by time and then by path. Apply thread only.
+ */
 final class Expirations {
     private static final Comparator<Due> SOONEST =
             Comparator.comparingLong(Due::millis).thenComparing(Due::path);

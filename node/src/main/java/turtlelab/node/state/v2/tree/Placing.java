@@ -4,11 +4,15 @@ import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.Stamps;
 
-/** The two ways to a new root: copy the directories on the way, share everything beside it. */
+/**
+ * Path-copying updates of the tree: ancestors are copied, everything else is shared.
+ */
 final class Placing {
     private Placing() {}
 
-    /** The tree with this node at the path; directories missing on the way come into being. */
+    /**
+ * The tree with this node at the path; missing parent directories are created.
+ */
     static Directory with(Directory root, String path, V2Node node, long index, Changes changes) {
         var names = V2Path.names(path);
         var way = new Directory[names.length];

@@ -3,14 +3,18 @@ package turtlelab.node.state.v2.tree;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 
-/** What a path leads to. */
+/**
+ * The result of looking up a path.
+ */
 sealed interface Spot {
     record Taken(V2Node node) implements Spot {}
 
     /** Nothing is there; {@code missing} is the first path on the way that does not exist. */
     record Free(String missing) implements Spot {}
 
-    /** The way leads through a file. */
+    /**
+ * An ancestor of the path is a file.
+ */
     record Blocked(String file) implements Spot {}
 
     /** Walks from the root. */

@@ -15,7 +15,9 @@ import turtlelab.node.state.v2.history.V2History;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.File;
 
-/** The tree at one index, for ever. */
+/**
+ * An immutable view of the tree at one index.
+ */
 record V2Moment(
         Directory root,
         long index,

@@ -1,8 +1,7 @@
 package turtlelab.node.state.v2.tree;
 
 /**
- * What stands at one path of the tree. Immutable, so that readers may keep any moment of the tree;
- * a node does not know its own path.
+ * A file or directory of the tree. Immutable, so readers may keep any version of the tree. A node does not know its own path.
  */
 sealed interface V2Node {
     Stamps stamps();
@@ -24,12 +23,13 @@ sealed interface V2Node {
     }
 
     /**
-     * When a node came and changed, as indexes of the tree.
-     *
-     * @param expiresAtMillis wall clock; 0 for never
-     */
+ * A node's indexes and expiry.
+ * @param expiresAtMillis wall clock; 0 for never
+ */
     record Stamps(long modifiedIndex, long createdIndex, long expiresAtMillis) {
-        /** Of the root, which nobody created. */
+        /**
+ * For the root, which is never created.
+ */
         static final Stamps NONE = new Stamps(0, 0, 0);
 
         static Stamps createdAt(long index, long expiresAtMillis) {

@@ -25,18 +25,12 @@ import turtlelab.node.state.v2.tree.V2Node.File;
 import turtlelab.node.state.v2.tree.V2Node.Stamps;
 
 /**
- * The v2 key space: directories and files, each successful change raising one index. Deterministic:
- * equal commands in equal order give equal trees, answers and hashes.
- *
- * <p>All nodes are immutable; a change replaces the directories from the root to the node
- * concerned, so {@link #view} costs nothing and stays as it is for ever. Everything but a view is
- * called on the apply thread only.
+ * The v2 key space: directories and files, with one index that each successful change increments. Deterministic: the same commands in the same order give the same trees, results and hashes. <p>Nodes are immutable; a change copies the directories from the root to the node, so {@link #view} is free and never changes. Only views may be used outside the apply thread.
  */
 public final class V2Tree {
     /**
-     * A key may not lie deeper: the only limit that etcd does not know, since it has no stack to
-     * lose.
-     */
+ * The maximum key depth, which protects the stack. It is the only limit that etcd lacks.
+ */
     public static final int MAX_LEVELS = 1000;
 
     /** The entry that holds the index; no path looks like it. */
@@ -50,11 +44,10 @@ public final class V2Tree {
     private long index;
 
     /**
-     * The tree as it was saved last; empty stores give an empty tree.
-     *
-     * @param nodes what is there
-     * @param events what happened last
-     */
+ * Loads the last saved tree; empty stores give an empty tree.
+ * @param nodes the stored nodes
+ * @param events the stored history
+ */
     public static V2Tree load(V2Store nodes, V2Store events) {
         var tree = new V2Tree();
         nodes.forEach(
@@ -71,8 +64,8 @@ public final class V2Tree {
     }
 
     /**
-     * Makes a change or says why not. What happened comes out as a value; nobody is called back.
-     */
+ * Applies or rejects a change. Events are returned; there are no callbacks.
+ */
     public V2Result apply(V2Command command) {
         if (V2Path.names(command.path()).length > MAX_LEVELS) {
             return error(V2Code.INVALID_FIELD, "more than " + MAX_LEVELS + " levels");
@@ -111,12 +104,16 @@ public final class V2Tree {
         history.skip();
     }
 
-    /** The tree as it stands, for readers on any thread. */
+    /**
+ * The current tree, for readers on any thread.
+ */
     public V2View view() {
         return new V2Moment(root, index, expirations.nextMillis(), counts.copy(), history.moment());
     }
 
-    /** Writes what changed since the last call, and only that; belongs before every commit. */
+    /**
+ * Writes the changes since the last call. Call before every commit.
+ */
     public void save(V2Store nodes, V2Store events) {
         if (changes.any()) {
             for (var path : changes.take()) {
@@ -184,7 +181,9 @@ public final class V2Tree {
         };
     }
 
-    /** etcd tells the new index in its answer, but leaves the directory's own index as it was. */
+    /**
+ * etcd returns the new index in its response, but leaves the directory's own index unchanged.
+ */
     private V2Result updateDirectory(String path, Directory directory, Content content) {
         if (!content.value().isEmpty()) {
             return error(V2Code.NOT_A_FILE, path);
@@ -277,7 +276,9 @@ public final class V2Tree {
         return new Event(action, gone, previous, false, index);
     }
 
-    /** Drops a node and all below it from the lists beside the tree. */
+    /**
+ * Removes a subtree from the expiry queue and marks its paths as dirty.
+ */
     private void forget(String path, V2Node node) {
         var pending = new ArrayDeque<Branch>();
         pending.push(new Branch(path, node));

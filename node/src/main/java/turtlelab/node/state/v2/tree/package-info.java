@@ -1,4 +1,6 @@
-/** The v2 tree itself: immutable nodes, the paths between them, what is saved of them. */
+/**
+ * The v2 tree: immutable nodes, path operations and persistence.
+ */
 @NullMarked
 package turtlelab.node.state.v2.tree;
 

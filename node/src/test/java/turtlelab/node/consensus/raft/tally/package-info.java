@@ -1,4 +1,6 @@
-/** Tests of {@code consensus.raft.tally}. */
+/**
+ * Tests of the Raft trackers.
+ */
 @NullMarked
 package turtlelab.node.consensus.raft.tally;
 

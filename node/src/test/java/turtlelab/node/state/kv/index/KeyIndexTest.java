@@ -89,7 +89,9 @@ class KeyIndexTest {
         assertThat(index.get(key(LONG.repeat(4), 999))).isSameAs(START);
     }
 
-    /** Room that was not there once is asked for again, but not for each name. */
+    /**
+ * A failed allocation is retried, but not for every key.
+ */
     @Test
     void roomThatIsFoundLaterIsUsed() {
         var asked = new AtomicInteger();
@@ -105,7 +107,9 @@ class KeyIndexTest {
         assertThat(index.memory().outsideBytes()).isPositive();
     }
 
-    /** An image of the state comes while the state is still there. */
+    /**
+ * A snapshot is installed while the old state is still loaded.
+ */
     @Test
     void whatTakesAnIndexsPlaceSharesItsLongNames() {
         for (int i = 0; i < 10_000; i++) {
@@ -137,7 +141,9 @@ class KeyIndexTest {
         assertThat(next.memory().outsideBytes()).isLessThanOrEqualTo(PIECE);
     }
 
-    /** Else one key that stays would keep the memory of a thousand that went. */
+    /**
+ * Otherwise one remaining key would pin the memory of a thousand deleted ones.
+ */
     @Test
     void theFewThatStayAreMovedTogether() {
         for (int i = 0; i < 20_000; i++) {
@@ -270,7 +276,9 @@ class KeyIndexTest {
         return Arena.ofAuto().allocate(bytes);
     }
 
-    /** Short and long ones among each other, one the start of another, not all of letters. */
+    /**
+ * A mix of short and long keys, some prefixes of others, some not text.
+ */
     private static Bytes name(int number) {
         return switch (number % 4) {
             case 0 -> key(number);

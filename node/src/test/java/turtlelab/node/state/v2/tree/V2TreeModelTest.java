@@ -49,7 +49,9 @@ class V2TreeModelTest {
         }
     }
 
-    /** Every event that a watcher of everything is told. */
+    /**
+ * Every event that a recursive watcher of the root receives.
+ */
     private static List<V2Next> happened(V2Tree tree) {
         var interest = new V2Interest("/", true);
         var told = new ArrayList<V2Next>();
@@ -108,7 +110,9 @@ class V2TreeModelTest {
         return entries;
     }
 
-    /** The same rules on a map of paths: naive, slow, and easy to believe. */
+    /**
+ * A naive reference model on a map of paths.
+ */
     private static final class Model {
         final TreeMap<String, String> entries = new TreeMap<>();
 

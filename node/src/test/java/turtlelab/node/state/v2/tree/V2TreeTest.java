@@ -114,7 +114,9 @@ class V2TreeTest {
         refused(new Update("/none", Content.file("2")), V2Code.KEY_NOT_FOUND, "/none");
     }
 
-    /** etcd's own oddity: the answer names the new index, the directory keeps its old one. */
+    /**
+ * An etcd quirk: the response has the new index, but the directory keeps its old one.
+ */
     @Test
     void anUpdateOfADirectoryChangesItsExpirationOnly() {
         changed(new Set("/d", Content.directory()));
