@@ -52,11 +52,11 @@
                 <exec executable="${project.basedir}/assemble" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
                   <env key="RELEASE" value="${project.version}"/>
-                  <arg line="turtled node turtlelab.node.app.Rehearsal"/>
+                  <arg line="turtled node turtlelab.node.app.AotTraining"/>
                 </exec>
                 <exec executable="${project.basedir}/assemble" failonerror="true">
                   <env key="RELEASE_TIME" value="${project.build.outputTimestamp}"/>
-                  <arg line="labctl labctl turtlelab.labctl.rehearsal.Rehearsal config turtle1 --lab ../../../lab.yaml"/>
+                  <arg line="labctl labctl turtlelab.labctl.rehearsal.LabctlAotTraining config turtle1 --lab ../../../lab.yaml"/>
                 </exec>
               </target>
             </configuration>

@@ -8,20 +8,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.FlagFailure;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.GoFlagException;
 import turtlelab.ctl.flag.GoFlags;
 import turtlelab.ctl.flag.Pflags;
-import turtlelab.ctl.setting.AddGuard;
-import turtlelab.ctl.setting.Setting;
+import turtlelab.ctl.setting.MemberAddGuard;
+import turtlelab.ctl.setting.CtlContext;
 import turtlelab.ctl.v2.V2Program;
-import turtlelab.ctl.v2.V2Verb;
+import turtlelab.ctl.v2.V2Subcommand;
 import turtlelab.ctl.v2.call.V2Flags;
 import turtlelab.ctl.v3.V3Flags;
 import turtlelab.ctl.v3.V3Program;
-import turtlelab.ctl.v3.V3Verb;
+import turtlelab.ctl.v3.V3Subcommand;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * The entry point of the etcdctl-compatible client: {@code labctl ctl …} and {@code bin/etcdctl …}.
@@ -30,12 +30,12 @@ public final class EtcdctlMain {
 
     private static final int INTERRUPTED = 130;
 
-    private final Setting setting;
-    private final Streams streams;
+    private final CtlContext context;
+    private final StdStreams streams;
 
-    private EtcdctlMain(Setting setting) {
-        this.setting = setting;
-        this.streams = setting.streams();
+    private EtcdctlMain(CtlContext context) {
+        this.context = context;
+        this.streams = context.streams();
     }
 
     /**
@@ -44,42 +44,42 @@ public final class EtcdctlMain {
      * @param environment where {@code ETCDCTL_*} settings are looked up
      * @return etcdctl's exit code
      */
-    public static int run(List<String> words, Streams streams, Map<String, String> environment) {
-        return run(words, new Setting(streams, environment, Clock.SYSTEM));
+    public static int run(List<String> args, StdStreams streams, Map<String, String> environment) {
+        return run(args, new CtlContext(streams, environment, Clock.SYSTEM));
     }
 
     /**
  * Runs one etcdctl command line with a quorum guard, which {@code member add --force} skips.
  */
-    public static int runGuarded(List<String> words, Setting setting) {
-        var own = new ArrayList<>(words);
-        var adds = Commands.of(words).stream().limit(2).toList().equals(List.of("member", "add"));
-        var forced = adds && own.removeIf(AddGuard.FORCE::equals);
-        return run(own, forced ? setting.guardedBy(AddGuard.NONE) : setting);
+    public static int runGuarded(List<String> args, CtlContext context) {
+        var own = new ArrayList<>(args);
+        var adds = CommandLocator.of(args).stream().limit(2).toList().equals(List.of("member", "add"));
+        var forced = adds && own.removeIf(MemberAddGuard.FORCE::equals);
+        return run(own, forced ? context.guardedBy(MemberAddGuard.NONE) : context);
     }
 
     /** Runs one etcdctl command line. */
-    public static int run(List<String> words, Setting setting) {
-        var streams = setting.streams();
+    public static int run(List<String> args, CtlContext context) {
+        var streams = context.streams();
         var encoded =
-                new Streams(
+                new StdStreams(
                         streams.in(),
                         new PrintStream(streams.out(), true, UTF_8),
                         new PrintStream(streams.err(), true, UTF_8));
-        return new EtcdctlMain(setting.on(encoded)).run(words);
+        return new EtcdctlMain(context.withStreams(encoded)).run(args);
     }
 
-    private int run(List<String> words) {
+    private int run(List<String> args) {
         try {
-            var commands = Commands.of(words);
-            var chosen = Api.chosen(setting.environment());
-            switch (chosen.orElseGet(() -> Api.ofForm(words, commands))) {
-                case V2 -> v2(words, commands);
-                case V3 -> v3(words, commands);
+            var commands = CommandLocator.of(args);
+            var chosen = EtcdctlApi.fromEnvironment(context.environment());
+            switch (chosen.orElseGet(() -> EtcdctlApi.infer(args, commands))) {
+                case V2 -> v2(args, commands);
+                case V3 -> v3(args, commands);
             }
             return 0;
-        } catch (CtlFailure e) {
-            tell(e.text());
+        } catch (CtlException e) {
+            printError(e.text());
             return e.exitCode();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -87,48 +87,48 @@ public final class EtcdctlMain {
         }
     }
 
-    private void tell(String text) {
+    private void printError(String text) {
         if (!text.isEmpty()) {
             streams.err().println(text);
         }
     }
 
-    private static boolean asksForHelp(List<String> words) {
-        int end = words.indexOf("--");
-        var flags = end < 0 ? words : words.subList(0, end);
+    private static boolean asksForHelp(List<String> args) {
+        int end = args.indexOf("--");
+        var flags = end < 0 ? args : args.subList(0, end);
         return flags.contains("--help") || flags.contains("-h");
     }
 
-    private void v2(List<String> words, List<String> commands) throws InterruptedException {
-        if (commands.isEmpty() && (words.contains("--version") || words.contains("-v"))) {
+    private void v2(List<String> args, List<String> commands) throws InterruptedException {
+        if (commands.isEmpty() && (args.contains("--version") || args.contains("-v"))) {
             streams.out().println("etcdctl version: 3.4.23\nAPI version: 2");
             return;
         }
         if (commands.isEmpty()) {
-            overview(words, new GoFlags(V2Flags.GLOBAL)::parse, "");
+            overview(args, new GoFlags(V2Flags.GLOBAL)::parse, "");
             return;
         }
         boolean isHelp = isHelp(commands.getFirst()) || commands.getFirst().equals("h");
         var called = isHelp ? commands.subList(1, commands.size()) : commands;
-        var verb = V2Verb.of(called);
+        var command = V2Subcommand.of(called);
         if (called.isEmpty()) {
-            Help.overview(streams.out());
-        } else if (verb.isEmpty()) {
+            EtcdctlHelp.overview(streams.out());
+        } else if (command.isEmpty()) {
             v2Group(called);
         } else if (isHelp) {
-            Help.of(verb.get(), streams.out());
+            EtcdctlHelp.of(command.get(), streams.out());
         } else {
-            v2(verb.get(), words);
+            v2(command.get(), args);
         }
     }
 
-    private void v2(V2Verb verb, List<String> words) throws InterruptedException {
-        var program = new V2Program(setting);
-        var flags = program.flags(verb, words);
+    private void v2(V2Subcommand command, List<String> args) throws InterruptedException {
+        var program = new V2Program(context);
+        var flags = program.flags(command, args);
         if (flags.isOn(V2Flags.HELP)) {
-            Help.of(verb, streams.out());
+            EtcdctlHelp.of(command, streams.out());
         } else {
-            program.run(verb, flags);
+            program.run(command, flags);
         }
     }
 
@@ -136,39 +136,39 @@ public final class EtcdctlMain {
  * Handles a command group that was called without a known subcommand.
  */
     private void v2Group(List<String> called) {
-        var group = V2Verb.group(called.getFirst());
+        var group = V2Subcommand.group(called.getFirst());
         if (group.isEmpty() || (called.size() > 1 && !isHelp(called.get(1)))) {
-            throw Unknown.v2(group.isEmpty() ? called.getFirst() : called.get(1));
+            throw UnknownCommands.v2(group.isEmpty() ? called.getFirst() : called.get(1));
         }
-        Help.of(group, streams.out());
+        EtcdctlHelp.of(group, streams.out());
     }
 
-    private void v3(List<String> words, List<String> commands) throws InterruptedException {
+    private void v3(List<String> args, List<String> commands) throws InterruptedException {
         if (commands.isEmpty()) {
-            overview(words, new Pflags(V3Flags.GLOBAL)::parse, "Error: ");
+            overview(args, new Pflags(V3Flags.GLOBAL)::parse, "Error: ");
             return;
         }
         boolean isHelp = isHelp(commands.getFirst());
         var called = isHelp ? commands.subList(1, commands.size()) : commands;
-        var verb = V3Verb.of(called);
-        if (verb.isEmpty()) {
+        var command = V3Subcommand.of(called);
+        if (command.isEmpty()) {
             if (!isHelp && !isGroup(called)) {
-                throw Unknown.v3(called.getFirst());
+                throw UnknownCommands.v3(called.getFirst());
             }
-            Help.overview(streams.out());
-        } else if (isHelp || asksForHelp(words)) {
-            Help.of(verb.get(), streams.out());
+            EtcdctlHelp.overview(streams.out());
+        } else if (isHelp || asksForHelp(args)) {
+            EtcdctlHelp.of(command.get(), streams.out());
         } else {
-            v3(verb.get(), words);
+            v3(command.get(), args);
         }
     }
 
-    private void v3(V3Verb verb, List<String> words) throws InterruptedException {
+    private void v3(V3Subcommand command, List<String> args) throws InterruptedException {
         try {
-            new V3Program(setting).run(verb, words);
-        } catch (FlagFailure e) {
-            Help.of(verb, streams.out());
-            throw new CtlFailure(1, "Error: %1$s\n\nError: %1$s".formatted(e.getMessage()));
+            new V3Program(context).run(command, args);
+        } catch (GoFlagException e) {
+            EtcdctlHelp.of(command, streams.out());
+            throw new CtlException(1, "Error: %1$s\n\nError: %1$s".formatted(e.getMessage()));
         }
     }
 
@@ -176,26 +176,26 @@ public final class EtcdctlMain {
  * Whether a command group was called without a known subcommand.
  */
     private static boolean isGroup(List<String> called) {
-        return Stream.of(V3Verb.values())
+        return Stream.of(V3Subcommand.values())
                 .anyMatch(it -> it.words().startsWith(called.getFirst() + " "));
     }
 
-    private static boolean isHelp(String word) {
-        return word.equals("help");
+    private static boolean isHelp(String arg) {
+        return arg.equals("help");
     }
 
     /**
  * Prints help when no command was given, and fails if the flags are invalid.
  */
-    private void overview(List<String> words, Consumer<List<String>> parser, String beforeError) {
-        Help.overview(streams.out());
-        if (asksForHelp(words)) {
+    private void overview(List<String> args, Consumer<List<String>> parser, String beforeError) {
+        EtcdctlHelp.overview(streams.out());
+        if (asksForHelp(args)) {
             return;
         }
         try {
-            parser.accept(words);
-        } catch (FlagFailure e) {
-            throw new CtlFailure(1, beforeError + e.getMessage());
+            parser.accept(args);
+        } catch (GoFlagException e) {
+            throw new CtlException(1, beforeError + e.getMessage());
         }
     }
 }

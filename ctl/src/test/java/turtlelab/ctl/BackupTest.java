@@ -32,11 +32,11 @@ class BackupTest {
     }
 
     @Test
-    void everythingIsCopiedButWhoTheMemberWas() {
-        var ran = backup();
-        assertThat(ran.exitCode()).as(ran.err()).isZero();
-        assertThat(ran.out()).isEmpty();
-        assertThat(ran.err()).endsWith("turtled --force-new-cluster --data-dir " + backup + "\n");
+    void everythingIsCopiedButTheMemberIdentity() {
+        var etcdctlResult = backup();
+        assertThat(etcdctlResult.exitCode()).as(etcdctlResult.err()).isZero();
+        assertThat(etcdctlResult.out()).isEmpty();
+        assertThat(etcdctlResult.err()).endsWith("turtled --force-new-cluster --data-dir " + backup + "\n");
         assertThat(backup.resolve("member/state.mv")).hasContent("state.mv");
         assertThat(backup.resolve("member/wal/1-1.wal")).hasContent("wal/1-1.wal");
         assertThat(backup.resolve("member/identity")).doesNotExist();
@@ -55,9 +55,9 @@ class BackupTest {
     void aNodeThatRunsIsLeftAlone() throws IOException {
         try (var lock = FileChannel.open(data.resolve("member/lock"), StandardOpenOption.WRITE)) {
             assertThat(lock.tryLock()).isNotNull();
-            var ran = backup();
-            assertThat(ran.exitCode()).isEqualTo(1);
-            assertThat(ran.err()).contains("is in use: stop its node first");
+            var etcdctlResult = backup();
+            assertThat(etcdctlResult.exitCode()).isEqualTo(1);
+            assertThat(etcdctlResult.err()).contains("is in use: stop its node first");
         }
         assertThat(backup).doesNotExist();
     }
@@ -73,25 +73,25 @@ class BackupTest {
     @Test
     void whatIsMissingIsNamed() {
         var environment = Map.of("ETCDCTL_API", "2");
-        assertThat(Ran.ours(environment, "backup", "--data-dir", data.toString()).err())
+        assertThat(EtcdctlResult.ours(environment, "backup", "--data-dir", data.toString()).err())
                 .contains("name a directory by --backup-dir");
-        var ran =
-                Ran.ours(environment, "backup", "--data-dir", "/nowhere", "--backup-dir", "/tmp/x");
-        assertThat(ran.exitCode()).isEqualTo(1);
-        assertThat(ran.err()).contains("there is no data dir at /nowhere/member");
+        var etcdctlResult =
+                EtcdctlResult.ours(environment, "backup", "--data-dir", "/nowhere", "--backup-dir", "/tmp/x");
+        assertThat(etcdctlResult.exitCode()).isEqualTo(1);
+        assertThat(etcdctlResult.err()).contains("there is no data dir at /nowhere/member");
     }
 
     @Test
     void withoutAChosenApiBackupIsV2() {
-        assertThat(Ran.ours(Map.of(), "backup").err()).contains("name a directory by --backup-dir");
+        assertThat(EtcdctlResult.ours(Map.of(), "backup").err()).contains("name a directory by --backup-dir");
     }
 
-    private Ran backup(String... more) {
+    private EtcdctlResult backup(String... more) {
         var words = new ArrayList<>(List.of("backup", "--data-dir"));
         words.add(data.toString());
         words.add("--backup-dir");
         words.add(backup.toString());
         words.addAll(List.of(more));
-        return Ran.ours(Map.of("ETCDCTL_API", "2"), "", words);
+        return EtcdctlResult.ours(Map.of("ETCDCTL_API", "2"), "", words);
     }
 }

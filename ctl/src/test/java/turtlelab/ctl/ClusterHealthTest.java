@@ -12,11 +12,11 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.ctl.setting.Setting;
+import turtlelab.ctl.setting.CtlContext;
 import turtlelab.ctl.v2.V2Program;
-import turtlelab.ctl.v2.V2Verb;
+import turtlelab.ctl.v2.V2Subcommand;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * The output of {@code cluster-health}, line by line.
@@ -25,8 +25,8 @@ class ClusterHealthTest {
 
     private static final String UNUSED = "http://127.9.2.9:1";
 
-    private final FakeMember one = new FakeMember();
-    private final FakeMember two = new FakeMember();
+    private final FakeV2Member one = new FakeV2Member();
+    private final FakeV2Member two = new FakeV2Member();
 
     @AfterEach
     void closeMembers() {
@@ -42,16 +42,16 @@ class ClusterHealthTest {
 
     private void members(String... members) {
         var list = "{\"members\":[" + String.join(",", members) + "]}";
-        one.says("GET /v2/members", 200, list);
+        one.stub("GET /v2/members", 200, list);
     }
 
-    private Ran health() {
-        return Ran.ours(Map.of(), "--endpoints", one.url(), "cluster-health");
+    private EtcdctlResult health() {
+        return EtcdctlResult.ours(Map.of(), "--endpoints", one.url(), "cluster-health");
     }
 
-    private static void healthy(FakeMember... members) {
+    private static void healthy(FakeV2Member... members) {
         for (var each : members) {
-            each.says("GET /health", 200, "{\"health\":\"true\"}");
+            each.stub("GET /health", 200, "{\"health\":\"true\"}");
         }
     }
 
@@ -63,7 +63,7 @@ class ClusterHealthTest {
         healthy(one, two);
         assertThat(health())
                 .isEqualTo(
-                        new Ran(
+                        new EtcdctlResult(
                                 0,
                                 """
                                 member 57641140d8f810 is healthy: got healthy result from %s
@@ -78,9 +78,9 @@ class ClusterHealthTest {
     void oneDownOfThreeIsDegraded() {
         members(member("1", "a", one.url()), member("2", "b", two.url()), member("3", "c", UNUSED));
         healthy(one, two);
-        var ran = health();
-        assertThat(ran.exitCode()).isEqualTo(5);
-        assertThat(ran.out())
+        var etcdctlResult = health();
+        assertThat(etcdctlResult.exitCode()).isEqualTo(5);
+        assertThat(etcdctlResult.out())
                 .isEqualTo(
                         """
                         member 1 is healthy: got healthy result from %s
@@ -96,10 +96,10 @@ class ClusterHealthTest {
     @Test
     void anAddedMemberThatHasNotStartedTakesTheOnlyOneDown() {
         members(member("1", "a", one.url()), member("2", "", ""));
-        one.says("GET /health", 503, "{\"health\":\"false\"}");
+        one.stub("GET /health", 503, "{\"health\":\"false\"}");
         assertThat(health())
                 .isEqualTo(
-                        new Ran(
+                        new EtcdctlResult(
                                 5,
                                 """
                                 member 1 is unhealthy: got unhealthy result from %s
@@ -111,10 +111,10 @@ class ClusterHealthTest {
     }
 
     @Test
-    void aMemberWithoutAVoteDoesNotCountForTheQuorum() {
+    void aLearnerDoesNotCountForTheQuorum() {
         members(member("1", "a", one.url()), member("a2", "", ""));
         healthy(one);
-        one.says(
+        one.stub(
                 "POST /v3/cluster/member/list",
                 200,
                 "{\"members\":[{\"ID\":\"1\"},{\"ID\":\"162\",\"isLearner\":true}]}");
@@ -122,7 +122,7 @@ class ClusterHealthTest {
     }
 
     @Test
-    void whoAsksForMoreIsToldHowManyMayStillFail() {
+    void verboseOutputShowsTheFailureTolerance() {
         members(member("1", "a", one.url()), member("2", "b", two.url()), member("3", "c", UNUSED));
         healthy(one, two);
         assertThat(verbose())
@@ -141,12 +141,12 @@ class ClusterHealthTest {
     }
 
     private String verbose() {
-        return Ran.ours(Map.of(), "--endpoints", one.url(), "cluster-health", "--verbose").out();
+        return EtcdctlResult.ours(Map.of(), "--endpoints", one.url(), "cluster-health", "--verbose").out();
     }
 
     @Test
     void theSecondUrlOfAMemberMayAnswer() {
-        one.says(
+        one.stub(
                 "GET /v2/members",
                 200,
                 member("1", "a", UNUSED + "\",\"" + two.url())
@@ -158,7 +158,7 @@ class ClusterHealthTest {
     }
 
     @Test
-    void lookingForEverLooksEveryTenSecondsUntilNobodyReads() throws InterruptedException {
+    void foreverPollsEveryTenSecondsUntilOutputIsClosed() throws InterruptedException {
         members(member("1", "a", one.url()));
         healthy(one);
         var text = new StringBuilder();
@@ -184,10 +184,10 @@ class ClusterHealthTest {
                     }
                 };
         var streams =
-                new Streams(InputStream.nullInputStream(), new PrintStream(out, true), System.err);
-        var program = new V2Program(new Setting(streams, Map.of(), time));
+                new StdStreams(InputStream.nullInputStream(), new PrintStream(out, true), System.err);
+        var program = new V2Program(new CtlContext(streams, Map.of(), time));
         var words = List.of("--endpoints", one.url(), "cluster-health", "-f");
-        program.run(V2Verb.CLUSTER_HEALTH, program.flags(V2Verb.CLUSTER_HEALTH, words));
+        program.run(V2Subcommand.CLUSTER_HEALTH, program.flags(V2Subcommand.CLUSTER_HEALTH, words));
         var once =
                 "member 1 is healthy: got healthy result from %s\ncluster is healthy\n"
                         .formatted(one.url());
@@ -198,10 +198,10 @@ class ClusterHealthTest {
 
     @Test
     void withoutAListNothingIsKnown() {
-        var ran = Ran.ours(Map.of(), "--endpoints", UNUSED, "cluster-health");
-        assertThat(ran.exitCode()).isEqualTo(4);
-        assertThat(ran.out()).isEqualTo("cluster may be unhealthy: failed to list members\n");
-        assertThat(ran.err())
+        var etcdctlResult = EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "cluster-health");
+        assertThat(etcdctlResult.exitCode()).isEqualTo(4);
+        assertThat(etcdctlResult.out()).isEqualTo("cluster may be unhealthy: failed to list members\n");
+        assertThat(etcdctlResult.err())
                 .startsWith(
                         "Error:  client: etcd cluster is unavailable or misconfigured;"
                                 + " error #0: dial tcp 127.9.2.9:1: connect: connection refused\n")

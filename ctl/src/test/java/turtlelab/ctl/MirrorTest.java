@@ -22,8 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.base.Streams;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.StdStreams;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * Mirrors between prefixes of one real etcd, side by side with the real etcdctl.
@@ -35,14 +35,14 @@ class MirrorTest {
 
     @TempDir static Path folder;
 
-    private static RealEtcd etcd;
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private static SingleEtcd etcd;
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private final List<Runnable> ends = new ArrayList<>();
 
     @BeforeAll
     static void start() throws InterruptedException {
-        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        etcd = RealEtcd.start(folder);
+        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
+        etcd = SingleEtcd.start(folder);
     }
 
     @AfterAll
@@ -55,19 +55,19 @@ class MirrorTest {
         ends.forEach(Runnable::run);
     }
 
-    private List<String> words(String... words) {
+    private List<String> args(String... args) {
         var all = new ArrayList<>(List.of("--endpoints", etcd.url()));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return all;
     }
 
-    private String run(String input, String... words) {
-        var ran = Ran.ours(V3, input, words(words));
-        assertThat(ran.exitCode()).as(ran.toString()).isZero();
-        return ran.out();
+    private String run(String input, String... args) {
+        var etcdctlResult = EtcdctlResult.ours(V3, input, args(args));
+        assertThat(etcdctlResult.exitCode()).as(etcdctlResult.toString()).isZero();
+        return etcdctlResult.out();
     }
 
-    private String held(String prefix) {
+    private String contents(String prefix) {
         var pairs = run("", "get", prefix, "--prefix").lines();
         return pairs.map(it -> it.replaceFirst("^" + prefix, "")).collect(Collectors.joining(" "));
     }
@@ -77,16 +77,16 @@ class MirrorTest {
     }
 
     private void mirrorTo(String destination, String... flags) {
-        var out = new PrintStream(said, true, UTF_8);
-        var streams = new Streams(InputStream.nullInputStream(), out, out);
-        var words = words("make-mirror", destination);
-        words.addAll(List.of(flags));
-        ends.add(Thread.ofVirtual().start(() -> EtcdctlMain.run(words, streams, V3))::interrupt);
+        var out = new PrintStream(output, true, UTF_8);
+        var streams = new StdStreams(InputStream.nullInputStream(), out, out);
+        var args = args("make-mirror", destination);
+        args.addAll(List.of(flags));
+        ends.add(Thread.ofVirtual().start(() -> EtcdctlMain.run(args, streams, V3))::interrupt);
     }
 
     private void debiansMirror(String... flags) throws Exception {
-        var command = new ArrayList<>(List.of(RealEtcd.ETCDCTL.toString()));
-        command.addAll(words("make-mirror", etcd.url()));
+        var command = new ArrayList<>(List.of(SingleEtcd.ETCDCTL.toString()));
+        command.addAll(args("make-mirror", etcd.url()));
         command.addAll(List.of(flags));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(V3);
@@ -94,11 +94,11 @@ class MirrorTest {
         ends.add(builder.start()::destroyForcibly);
     }
 
-    private void awaitHeld(String prefix, String expected) throws InterruptedException {
+    private void awaitContents(String prefix, String expected) throws InterruptedException {
         boolean isHeld =
                 Deadline.in(LIMIT, Clock.SYSTEM)
-                        .await(Duration.ofMillis(50), () -> held(prefix).equals(expected));
-        assertThat(isHeld ? expected : held(prefix)).as(said.toString(UTF_8)).isEqualTo(expected);
+                        .await(Duration.ofMillis(50), () -> contents(prefix).equals(expected));
+        assertThat(isHeld ? expected : contents(prefix)).as(output.toString(UTF_8)).isEqualTo(expected);
     }
 
     @Test
@@ -107,12 +107,12 @@ class MirrorTest {
         run("", "put", "a/2", "two");
         mirror("--prefix", "a/", "--dest-prefix", "ours/");
         debiansMirror("--prefix", "a/", "--dest-prefix", "theirs/");
-        awaitHeld("ours/", "1 one 2 two");
-        awaitHeld("theirs/", "1 one 2 two");
+        awaitContents("ours/", "1 one 2 two");
+        awaitContents("theirs/", "1 one 2 two");
         run("\nput a/3 three\nput a/1 uno\ndel a/2\n\n\n", "txn");
         run("", "put", "a/3", "tre");
-        awaitHeld("ours/", "1 uno 3 tre");
-        awaitHeld("theirs/", "1 uno 3 tre");
+        awaitContents("ours/", "1 uno 3 tre");
+        awaitContents("theirs/", "1 uno 3 tre");
         assertThat(versions("ours/")).isEqualTo(versions("theirs/")).isNotEmpty();
     }
 
@@ -127,7 +127,7 @@ class MirrorTest {
     void aPrefixMayBeCutOff() throws Exception {
         run("", "put", "deep/b/1", "one");
         mirror("--prefix", "deep/", "--no-dest-prefix");
-        awaitHeld("b/", "1 one");
+        awaitContents("b/", "1 one");
     }
 
     @Test
@@ -136,23 +136,23 @@ class MirrorTest {
         var put = run("", "put", "r/new", "2", "-w", "json");
         var revision = put.replaceFirst("(?s).*\"revision\":(\\d+).*", "$1");
         mirror("--prefix", "r/", "--dest-prefix", "s/", "--rev", revision);
-        awaitHeld("s/", "new 2");
+        awaitContents("s/", "new 2");
     }
 
     @Test
     void theDestinationHasAUserOfItsOwn(@TempDir Path other) throws Exception {
-        Thorough.only("starts a second etcd");
-        try (var guarded = RealEtcd.start(other)) {
+        ThoroughMode.only("starts a second etcd");
+        try (var guarded = SingleEtcd.start(other)) {
             var there = "--endpoints=" + guarded.url();
-            Ran.ours(V3, there, "user", "add", "root:pw");
-            assertThat(Ran.ours(V3, there, "auth", "enable").exitCode()).isZero();
+            EtcdctlResult.ours(V3, there, "user", "add", "root:pw");
+            assertThat(EtcdctlResult.ours(V3, there, "auth", "enable").exitCode()).isZero();
             run("", "put", "u/1", "one");
             mirrorTo(guarded.url(), "--prefix=u/", "--dest-user=root", "--dest-password=pw");
             BooleanSupplier isThere =
-                    () -> Ran.ours(V3, there, "--user=root:pw", "get", "u/1").out().contains("one");
+                    () -> EtcdctlResult.ours(V3, there, "--user=root:pw", "get", "u/1").out().contains("one");
             var deadline = Deadline.in(LIMIT, Clock.SYSTEM);
             assertThat(deadline.await(Duration.ofMillis(50), isThere))
-                    .as(said.toString(UTF_8))
+                    .as(output.toString(UTF_8))
                     .isTrue();
         }
     }
@@ -169,9 +169,9 @@ class MirrorTest {
             run("\n" + puts + "\n\n\n", "txn");
         }
         mirror("--prefix", "m/", "--dest-prefix", "n/");
-        awaitHeld("n/", held("m/"));
-        assertThat(held("n/").split(" ", -1)).hasSize(400);
+        awaitContents("n/", contents("m/"));
+        assertThat(contents("n/").split(" ", -1)).hasSize(400);
         run("", "del", "m/", "--prefix");
-        awaitHeld("n/", "");
+        awaitContents("n/", "");
     }
 }

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class TotalTimeoutTest {
 
     @Test
-    void theWholeIsGivenUpBeforeEveryEndpointHadItsTime() throws Exception {
+    void theCommandTimesOutBeforeEveryEndpointDoes() throws Exception {
         try (var silent = new ServerSocket(0, 5, InetAddress.getByName("127.9.2.1"))) {
             var url = "http://127.9.2.1:" + silent.getLocalPort();
             var endpoints = String.join(",", url, url, url, url);
-            var ran =
-                    Ran.ours(
+            var etcdctlResult =
+                    EtcdctlResult.ours(
                             Map.of(),
                             "--no-sync",
                             "--endpoints",
@@ -24,8 +24,8 @@ class TotalTimeoutTest {
                             "--total-timeout=500ms",
                             "get",
                             "k");
-            assertThat(ran.exitCode()).isEqualTo(4);
-            assertThat(ran.err()).startsWith("Error:  context deadline exceeded\n");
+            assertThat(etcdctlResult.exitCode()).isEqualTo(4);
+            assertThat(etcdctlResult.err()).startsWith("Error:  context deadline exceeded\n");
         }
     }
 }

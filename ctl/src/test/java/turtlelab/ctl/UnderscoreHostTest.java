@@ -15,7 +15,7 @@ class UnderscoreHostTest {
 
     @Test
     void anUnknownHostIsSkippedAndAKnownOneIsCalled() throws Exception {
-        try (var member = FakeV3.healthy()) {
+        try (var member = FakeV3Member.healthy()) {
             var address = member.endpoint().replace("http://", "").split(":", -1);
             var hosts = Files.writeString(folder.resolve("hosts"), address[0] + " pond_1\n");
             var output = folder.resolve("output");
@@ -47,6 +47,6 @@ class UnderscoreHostTest {
     }
 
     public static void main(String[] words) throws Exception {
-        System.out.println(Ran.ours(Map.of(), words));
+        System.out.println(EtcdctlResult.ours(Map.of(), words));
     }
 }

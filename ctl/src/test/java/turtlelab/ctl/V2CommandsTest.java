@@ -17,11 +17,11 @@ class V2CommandsTest {
     private static final String MISSING =
             "{\"errorCode\":100,\"message\":\"Key not found\",\"cause\":\"/two\",\"index\":4}\n";
 
-    private final FakeMember member = new FakeMember();
+    private final FakeV2Member member = new FakeV2Member();
 
     @BeforeEach
     void publishTheMember() {
-        member.says("GET /v2/members", 200, members("node-a", "57641140d8f810cc", member.url()));
+        member.stub("GET /v2/members", 200, members("node-a", "57641140d8f810cc", member.url()));
     }
 
     @AfterEach
@@ -37,10 +37,10 @@ class V2CommandsTest {
                 .formatted(id, name, url);
     }
 
-    private Ran run(Map<String, String> environment, String... words) {
+    private EtcdctlResult run(Map<String, String> environment, String... args) {
         var all = new ArrayList<>(List.of("--endpoints", member.url()));
-        all.addAll(List.of(words));
-        return Ran.ours(environment, "", all);
+        all.addAll(List.of(args));
+        return EtcdctlResult.ours(environment, "", all);
     }
 
     @Test
@@ -53,25 +53,25 @@ class V2CommandsTest {
     @Test
     void setAndGetPrintTheValue() {
         var answer = "{\"action\":\"set\",\"node\":{\"key\":\"/one\",\"value\":\"uno\"}}";
-        member.says("PUT /v2/keys/one", 201, answer);
-        member.says("GET /v2/keys/one?quorum=false&recursive=false&sorted=false", 200, answer);
-        assertThat(run(Map.of(), "set", "one", "uno")).isEqualTo(new Ran(0, "uno\n", ""));
+        member.stub("PUT /v2/keys/one", 201, answer);
+        member.stub("GET /v2/keys/one?quorum=false&recursive=false&sorted=false", 200, answer);
+        assertThat(run(Map.of(), "set", "one", "uno")).isEqualTo(new EtcdctlResult(0, "uno\n", ""));
         assertThat(run(Map.of("ETCDCTL_API", "2"), "get", "one"))
-                .isEqualTo(new Ran(0, "uno\n", ""));
-        assertThat(member.asked()).contains("PUT /v2/keys/one value=uno");
+                .isEqualTo(new EtcdctlResult(0, "uno\n", ""));
+        assertThat(member.requests()).contains("PUT /v2/keys/one value=uno");
     }
 
     @Test
-    void aMissingKeyIsAnErrorWithTwoBlanks() {
-        member.says("GET /v2/keys/two?quorum=false&recursive=false&sorted=false", 404, MISSING);
+    void aMissingKeyIsAnErrorWithTwoSpaces() {
+        member.stub("GET /v2/keys/two?quorum=false&recursive=false&sorted=false", 404, MISSING);
         assertThat(run(Map.of("ETCDCTL_API", "2"), "get", "two"))
-                .isEqualTo(new Ran(4, "", "Error:  100: Key not found (/two) [4]\n"));
+                .isEqualTo(new EtcdctlResult(4, "", "Error:  100: Key not found (/two) [4]\n"));
     }
 
     @Test
     void aKeyOfTheOtherKeyspaceIsHintedAt() {
-        member.says("DELETE /v2/keys/two", 404, MISSING);
-        member.says("POST /v3/kv/range", 200, "{\"kvs\":[{\"key\":\"dHdv\"}],\"count\":\"1\"}");
+        member.stub("DELETE /v2/keys/two", 404, MISSING);
+        member.stub("POST /v3/kv/range", 200, "{\"kvs\":[{\"key\":\"dHdv\"}],\"count\":\"1\"}");
         assertThat(run(Map.of(), "rm", "two").err())
                 .isEqualTo(
                         """
@@ -82,12 +82,12 @@ class V2CommandsTest {
 
     @Test
     void theBlockOfAnAddedMemberCanBeEvaluated() {
-        member.says(
+        member.stub(
                 "POST /v2/members",
                 201,
                 "{\"id\":\"8841b02a3b709613\",\"name\":\"\","
                         + "\"peerURLs\":[\"http://10.10.10.12:2380\"],\"clientURLs\":[]}");
-        member.says(
+        member.stub(
                 "GET /v2/members",
                 200,
                 """
@@ -99,7 +99,7 @@ class V2CommandsTest {
                         .formatted(member.url()));
         assertThat(run(Map.of(), "member", "add", "node-b", "http://10.10.10.12:2380"))
                 .isEqualTo(
-                        new Ran(
+                        new EtcdctlResult(
                                 0,
                                 """
                                 Added member named node-b with ID 8841b02a3b709613 to cluster
@@ -114,7 +114,7 @@ class V2CommandsTest {
 
     /** node-a runs; two were added and have not started: etcdctl would print {@code =URL}. */
     private void twoWait() {
-        member.says(
+        member.stub(
                 "GET /v2/members",
                 200,
                 """
@@ -129,9 +129,9 @@ class V2CommandsTest {
     }
 
     @Test
-    void anotherMemberThatHasNotStartedDoesNotSpoilTheBlock() {
+    void anotherUnstartedMemberDoesNotBreakTheBlock() {
         twoWait();
-        member.says("POST /v2/members", 201, "{\"id\":\"9af45209733fa31f\",\"name\":\"\"}");
+        member.stub("POST /v2/members", 201, "{\"id\":\"9af45209733fa31f\",\"name\":\"\"}");
         assertThat(run(Map.of(), "member", "add", "node-c", "http://10.10.10.13:2380").out())
                 .contains(
                         """
@@ -143,10 +143,10 @@ class V2CommandsTest {
     @Test
     void membersAreListedWithWhoLeadsAndWhoHasNotStarted() {
         twoWait();
-        member.says("GET /v2/members/leader", 200, "{\"id\":\"57641140d8f810cc\"}");
+        member.stub("GET /v2/members/leader", 200, "{\"id\":\"57641140d8f810cc\"}");
         assertThat(run(Map.of("ETCDCTL_API", "2"), "member", "list"))
                 .isEqualTo(
-                        new Ran(
+                        new EtcdctlResult(
                                 0,
                                 """
                                 57641140d8f810cc: name=node-a peerURLs=http://10.10.10.11:2380 \
@@ -161,42 +161,42 @@ class V2CommandsTest {
     @Test
     void aMemberIsRemovedAndUpdatedByItsId() {
         twoWait();
-        member.says("DELETE /v2/members/8841b02a3b709613", 204, "");
-        member.says("PUT /v2/members/8841b02a3b709613", 204, "");
+        member.stub("DELETE /v2/members/8841b02a3b709613", 204, "");
+        member.stub("PUT /v2/members/8841b02a3b709613", 204, "");
         var v2 = Map.of("ETCDCTL_API", "2");
         assertThat(run(v2, "member", "remove", "8841b02a3b709613"))
-                .isEqualTo(new Ran(0, "Removed member 8841b02a3b709613 from cluster\n", ""));
+                .isEqualTo(new EtcdctlResult(0, "Removed member 8841b02a3b709613 from cluster\n", ""));
         assertThat(run(v2, "member", "update", "8841b02a3b709613", "http://10.10.10.22:2380"))
-                .isEqualTo(new Ran(0, "Updated member with ID 8841b02a3b709613 in cluster\n", ""));
+                .isEqualTo(new EtcdctlResult(0, "Updated member with ID 8841b02a3b709613 in cluster\n", ""));
     }
 
     @Test
-    void whoNamesAMemberToRemoveIsToldItsIdAndNothingIsDone() {
+    void removingAMemberByNameOnlyPrintsItsId() {
         var removed = run(Map.of("ETCDCTL_API", "2"), "member", "remove", "node-a");
         assertThat(removed.exitCode()).isEqualTo(1);
         assertThat(removed.err())
                 .contains("etcdctl member remove 57641140d8f810cc")
                 .contains("Couldn't find a member in the cluster with an ID of node-a.");
-        assertThat(member.asked()).noneMatch(it -> it.startsWith("DELETE"));
+        assertThat(member.requests()).noneMatch(it -> it.startsWith("DELETE"));
     }
 
     @Test
-    void aWriteOfWhichNothingIsKnownIsNotSentAgain() {
-        try (var other = new FakeMember()) {
-            member.says("PUT /v2/keys/one", 500, "{\"errorCode\":300}");
+    void aWriteWithUnknownOutcomeIsNotRetried() {
+        try (var other = new FakeV2Member()) {
+            member.stub("PUT /v2/keys/one", 500, "{\"errorCode\":300}");
             var endpoints = member.url() + "," + other.url();
-            var ran = Ran.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
-            assertThat(ran.exitCode()).isEqualTo(4);
-            assertThat(ran.err()).contains(member.url() + " has no leader");
-            assertThat(other.asked()).isEmpty();
+            var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
+            assertThat(etcdctlResult.exitCode()).isEqualTo(4);
+            assertThat(etcdctlResult.err()).contains(member.url() + " has no leader");
+            assertThat(other.requests()).isEmpty();
         }
     }
 
     @Test
     void aWriteThatWasNotSentGoesToTheNextEndpoint() {
-        member.says("PUT /v2/keys/one", 200, "{\"action\":\"set\",\"node\":{\"value\":\"1\"}}");
+        member.stub("PUT /v2/keys/one", 200, "{\"action\":\"set\",\"node\":{\"value\":\"1\"}}");
         var endpoints = "http://127.9.2.9:1," + member.url();
-        var ran = Ran.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
-        assertThat(ran).isEqualTo(new Ran(0, "1\n", ""));
+        var etcdctlResult = EtcdctlResult.ours(Map.of(), "--no-sync", "--endpoints", endpoints, "set", "one", "1");
+        assertThat(etcdctlResult).isEqualTo(new EtcdctlResult(0, "1\n", ""));
     }
 }

@@ -15,18 +15,18 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /** v2 watches against a fake member that answers at once, in the order in which it is asked. */
 class V2WatchTest {
 
     private static final Map<String, String> V2 = Map.of("ETCDCTL_API", "2");
 
-    private final FakeMember member = new FakeMember();
+    private final FakeV2Member member = new FakeV2Member();
 
     @BeforeEach
     void publishNoMember() {
-        member.says("GET /v2/members", 200, "{\"members\":[]}");
+        member.stub("GET /v2/members", 200, "{\"members\":[]}");
     }
 
     @AfterEach
@@ -46,77 +46,77 @@ class V2WatchTest {
                 .formatted(action, value, index);
     }
 
-    private Ran run(String... words) {
+    private EtcdctlResult run(String... args) {
         var all = new ArrayList<>(List.of("--endpoints", member.url()));
-        all.addAll(List.of(words));
-        return Ran.ours(V2, "", all);
+        all.addAll(List.of(args));
+        return EtcdctlResult.ours(V2, "", all);
     }
 
     @Test
     void aWatchWritesOneChangeAndEnds() {
-        member.says(watch(0), 200, event("set", "new", 9));
-        assertThat(run("watch", "k")).isEqualTo(new Ran(0, "new\n", ""));
+        member.stub(watch(0), 200, event("set", "new", 9));
+        assertThat(run("watch", "k")).isEqualTo(new EtcdctlResult(0, "new\n", ""));
     }
 
     @Test
     void aDeletionShowsWhatWasThere() {
-        member.says(watch(8), 200, event("delete", "", 9));
+        member.stub(watch(8), 200, event("delete", "", 9));
         assertThat(run("watch", "--after-index", "7", "k"))
-                .isEqualTo(new Ran(0, "PrevNode.Value: before\n", ""));
+                .isEqualTo(new EtcdctlResult(0, "PrevNode.Value: before\n", ""));
     }
 
     @Test
-    void aWatchForEverGoesOnBehindEachChange() {
-        member.says(watch(0), 200, event("set", "first", 9));
-        member.says(watch(10), 200, event("set", "second", 20));
-        member.says(watch(21), 400, "{\"errorCode\":401,\"message\":\"gone\",\"index\":30}");
+    void aForeverWatchResumesAfterEachChange() {
+        member.stub(watch(0), 200, event("set", "first", 9));
+        member.stub(watch(10), 200, event("set", "second", 20));
+        member.stub(watch(21), 400, "{\"errorCode\":401,\"message\":\"gone\",\"index\":30}");
         assertThat(run("watch", "--forever", "k"))
-                .isEqualTo(new Ran(4, "first\nsecond\n", "Error:  401: gone () [30]\n"));
+                .isEqualTo(new EtcdctlResult(4, "first\nsecond\n", "Error:  401: gone () [30]\n"));
     }
 
     @Test
-    void anAnswerThatEndsEmptyIsAskedForAgainBehindTheIndexOfItsHead() {
-        member.says(watch(0), 200, ""); // the header has index 7
-        member.says(watch(8), 200, event("set", "new", 9));
+    void anEmptyResponseIsRetriedAfterTheIndexInItsHeader() {
+        member.stub(watch(0), 200, ""); // the header has index 7
+        member.stub(watch(8), 200, event("set", "new", 9));
         assertThat(run("watch", "k").out()).isEqualTo("new\n");
     }
 
     @Test
     void aWatchGoesToTheNextMember() {
-        member.says(watch(0), 200, event("set", "new", 9));
+        member.stub(watch(0), 200, event("set", "new", 9));
         var endpoints = "http://127.9.2.9:1," + member.url();
-        assertThat(Ran.ours(V2, "--no-sync", "--endpoints", endpoints, "watch", "k").out())
+        assertThat(EtcdctlResult.ours(V2, "--no-sync", "--endpoints", endpoints, "watch", "k").out())
                 .isEqualTo("new\n");
     }
 
     @Test
     void execWatchRunsTheCommandBehindTheKeyWithTheChangeInItsEnvironment() {
-        member.says(watch(0), 200, event("set", "new", 9));
-        member.says(watch(10), 400, "{\"errorCode\":401,\"message\":\"gone\",\"index\":30}");
+        member.stub(watch(0), 200, event("set", "new", 9));
+        member.stub(watch(10), 400, "{\"errorCode\":401,\"message\":\"gone\",\"index\":30}");
         var script =
                 "echo $0 $ETCD_WATCH_ACTION $ETCD_WATCH_KEY $ETCD_WATCH_VALUE"
                         + " $ETCD_WATCH_MODIFIED_INDEX";
         for (var separator : List.of(List.<String>of(), List.of("--"))) {
-            var words = new ArrayList<>(List.of("exec-watch", "k"));
-            words.addAll(separator);
-            words.addAll(List.of("sh", "-c", script, "-r"));
-            assertThat(run(words.toArray(String[]::new)).out()).isEqualTo("-r set /k new 9\n");
+            var args = new ArrayList<>(List.of("exec-watch", "k"));
+            args.addAll(separator);
+            args.addAll(List.of("sh", "-c", script, "-r"));
+            assertThat(run(args.toArray(String[]::new)).out()).isEqualTo("-r set /k new 9\n");
         }
     }
 
     @Test
     void aCommandThatCannotBeStartedEndsTheWatch() {
-        member.says(watch(0), 200, event("set", "new", 9));
-        var ran = run("exec-watch", "k", "/no/such/program");
-        assertThat(ran.exitCode()).isEqualTo(1);
-        assertThat(ran.err()).contains("/no/such/program");
+        member.stub(watch(0), 200, event("set", "new", 9));
+        var etcdctlResult = run("exec-watch", "k", "/no/such/program");
+        assertThat(etcdctlResult.exitCode()).isEqualTo(1);
+        assertThat(etcdctlResult.err()).contains("/no/such/program");
     }
 
     @Test
     void ctrlCEndsAWatchForEverWell() throws IOException, InterruptedException {
-        assumeTrue(canHearCtrlC(), "Skipped: env does not know --default-signal");
-        member.says(watch(0), 200, event("set", "new", 9));
-        member.says(watch(10), 200, ""); // polled forever
+        assumeTrue(canReceiveSigint(), "Skipped: env does not know --default-signal");
+        member.stub(watch(0), 200, event("set", "new", 9));
+        member.stub(watch(10), 200, ""); // polled forever
         var endless = process("watch", "--forever", "k");
         try (var out = new BufferedReader(new InputStreamReader(endless.getInputStream(), UTF_8))) {
             assertThat(out.readLine()).isEqualTo("new");
@@ -128,12 +128,12 @@ class V2WatchTest {
         }
     }
 
-    private static boolean canHearCtrlC() throws IOException, InterruptedException {
+    private static boolean canReceiveSigint() throws IOException, InterruptedException {
         var env = new ProcessBuilder("env", "--default-signal=INT", "true").start();
         return env.waitFor(20, TimeUnit.SECONDS) && env.exitValue() == 0;
     }
 
-    private Process process(String... words) throws IOException {
+    private Process process(String... args) throws IOException {
         var java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         var command =
                 new ArrayList<>(
@@ -147,7 +147,7 @@ class V2WatchTest {
                                 AsAProcess.class.getName(),
                                 "--endpoints",
                                 member.url()));
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         var builder = new ProcessBuilder(command);
         builder.environment().putAll(V2);
         return builder.start();
@@ -157,8 +157,8 @@ class V2WatchTest {
  * A separate process, so that it can receive SIGINT.
  */
     static final class AsAProcess {
-        public static void main(String... words) {
-            System.exit(EtcdctlMain.run(List.of(words), Streams.ofProcess(), System.getenv()));
+        public static void main(String... args) {
+            System.exit(EtcdctlMain.run(List.of(args), StdStreams.ofProcess(), System.getenv()));
         }
     }
 }

@@ -15,18 +15,18 @@ class V3CommandsTest {
 
     @Test
     void getPrintsKeyAndValue() throws Exception {
-        try (var member = FakeV3.healthy()) {
-            assertThat(Ran.ours(Map.of(), "get", "one", "--endpoints", member.endpoint()))
-                    .isEqualTo(new Ran(0, "one\nuno\n", ""));
+        try (var member = FakeV3Member.healthy()) {
+            assertThat(EtcdctlResult.ours(Map.of(), "get", "one", "--endpoints", member.endpoint()))
+                    .isEqualTo(new EtcdctlResult(0, "one\nuno\n", ""));
         }
     }
 
     @Test
     void jsonHasPlainUnsignedNumbersAndBase64() throws Exception {
-        try (var member = FakeV3.healthy()) {
-            var ran =
-                    Ran.ours(Map.of(), "--endpoints=" + member.endpoint(), "get", "one", "-wjson");
-            assertThat(ran.out())
+        try (var member = FakeV3Member.healthy()) {
+            var etcdctlResult =
+                    EtcdctlResult.ours(Map.of(), "--endpoints=" + member.endpoint(), "get", "one", "-wjson");
+            assertThat(etcdctlResult.out())
                     .isEqualTo(
                             """
                             {"header":{"cluster_id":18446744073709551615,"member_id":2,\
@@ -39,21 +39,21 @@ class V3CommandsTest {
 
     @Test
     void aReadGoesToTheNextEndpointWhenOneIsUnavailable() throws Exception {
-        try (var failing = FakeV3.failing(Status.UNAVAILABLE);
-                var member = FakeV3.healthy()) {
+        try (var failing = FakeV3Member.failing(Status.UNAVAILABLE);
+                var member = FakeV3Member.healthy()) {
             var endpoints = failing.endpoint() + "," + member.endpoint();
-            assertThat(Ran.ours(Map.of(), "--endpoints", endpoints, "get", "one").exitCode())
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "get", "one").exitCode())
                     .isZero();
         }
     }
 
     @Test
-    void aPutOfWhichNothingIsKnownIsNotSentAgain() throws Exception {
-        try (var failing = FakeV3.failing(Status.UNAVAILABLE);
-                var member = FakeV3.healthy()) {
+    void aPutWithUnknownOutcomeIsNotRetried() throws Exception {
+        try (var failing = FakeV3Member.failing(Status.UNAVAILABLE);
+                var member = FakeV3Member.healthy()) {
             var endpoints = failing.endpoint() + "," + member.endpoint();
-            var ran = Ran.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due");
-            assertThat(ran.exitCode()).isEqualTo(1);
+            var etcdctlResult = EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due");
+            assertThat(etcdctlResult.exitCode()).isEqualTo(1);
             assertThat(failing.puts()).isEqualTo(1);
             assertThat(member.puts()).isZero();
         }
@@ -61,40 +61,40 @@ class V3CommandsTest {
 
     @Test
     void aPutThatCouldNotConnectGoesToTheNextEndpoint() throws Exception {
-        try (var member = FakeV3.healthy()) {
+        try (var member = FakeV3Member.healthy()) {
             var endpoints = UNUSED + "," + member.endpoint();
-            assertThat(Ran.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
-                    .isEqualTo(new Ran(0, "OK\n", ""));
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
+                    .isEqualTo(new EtcdctlResult(0, "OK\n", ""));
         }
     }
 
     @Test
     void aNodeThatIsPausedIsPassedOver() throws Exception {
         try (var paused = new ServerSocket(0, 1, InetAddress.ofLiteral("127.9.2.8"));
-                var member = FakeV3.healthy()) {
+                var member = FakeV3Member.healthy()) {
             var endpoints = "127.9.2.8:" + paused.getLocalPort() + "," + member.endpoint();
-            assertThat(Ran.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
-                    .isEqualTo(new Ran(0, "OK\n", ""));
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, "put", "one", "due"))
+                    .isEqualTo(new EtcdctlResult(0, "OK\n", ""));
         }
     }
 
     @Test
-    void whoIsSilentHasAllTheTimeWhenNobodyElseAnswers() throws Exception {
+    void aStalledEndpointGetsTheFullTimeoutIfNoOtherResponds() throws Exception {
         try (var slow = new ServerSocket(0, 1, InetAddress.ofLiteral("127.9.2.8"))) {
             var silent = "127.9.2.8:" + slow.getLocalPort();
             var endpoints = silent + "," + UNUSED;
             var limit = "--command-timeout=3s";
-            assertThat(Ran.ours(Map.of(), "--endpoints", endpoints, limit, "get", "a").err())
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", endpoints, limit, "get", "a").err())
                     .contains(silent + ": no answer: is the node paused or cut off?");
         }
     }
 
     @Test
     void aMissingLeaderIsNamed() throws Exception {
-        try (var failing = FakeV3.failing(Status.DEADLINE_EXCEEDED)) {
-            assertThat(Ran.ours(Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1"))
+        try (var failing = FakeV3Member.failing(Status.DEADLINE_EXCEEDED)) {
+            assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", failing.endpoint(), "put", "a", "1"))
                     .isEqualTo(
-                            new Ran(
+                            new EtcdctlResult(
                                     1,
                                     "",
                                     """
@@ -106,7 +106,7 @@ class V3CommandsTest {
 
     @Test
     void aRefusedConnectionIsNamed() {
-        assertThat(Ran.ours(Map.of(), "--endpoints", UNUSED, "get", "a").err())
+        assertThat(EtcdctlResult.ours(Map.of(), "--endpoints", UNUSED, "get", "a").err())
                 .isEqualTo(
                         """
                         Error: context deadline exceeded
@@ -116,9 +116,9 @@ class V3CommandsTest {
 
     @Test
     void aFlagAndItsVariableConflict() {
-        var ran = Ran.ours(Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
-        assertThat(ran.exitCode()).isEqualTo(1);
-        assertThat(ran.err())
+        var etcdctlResult = EtcdctlResult.ours(Map.of("ETCDCTL_ENDPOINTS", "a:1"), "get", "a", "--endpoints", "b:2");
+        assertThat(etcdctlResult.exitCode()).isEqualTo(1);
+        assertThat(etcdctlResult.err())
                 .isEqualTo(
                         "pkg/flags: conflicting environment variable \"ETCDCTL_ENDPOINTS\" is"
                                 + " shadowed by corresponding command-line flag (either unset"
@@ -127,11 +127,11 @@ class V3CommandsTest {
 
     @Test
     void theVariableServesForTheFlag() throws Exception {
-        try (var member = FakeV3.healthy()) {
+        try (var member = FakeV3Member.healthy()) {
             var environment = Map.of("ETCDCTL_ENDPOINTS", member.endpoint(), "ETCDCTL_BOGUS", "1");
-            assertThat(Ran.ours(environment, "get", "one", "--print-value-only"))
+            assertThat(EtcdctlResult.ours(environment, "get", "one", "--print-value-only"))
                     .isEqualTo(
-                            new Ran(
+                            new EtcdctlResult(
                                     0,
                                     "uno\n",
                                     "pkg/flags: unrecognized environment variable"
@@ -142,15 +142,15 @@ class V3CommandsTest {
     @Test
     void aBareUrlGetsTheHintToUsePeerUrls() {
         assertThat(
-                        Ran.ours(Map.of("ETCDCTL_API", "3"), "member", "add", "n", "http://h:2380")
+                        EtcdctlResult.ours(Map.of("ETCDCTL_API", "3"), "member", "add", "n", "http://h:2380")
                                 .err())
                 .isEqualTo("Error: too many arguments, did you mean --peer-urls=http://h:2380\n");
     }
 
     @Test
     void helpListsCommandsAndExamples() {
-        assertThat(Ran.ours(Map.of(), "--help").out())
+        assertThat(EtcdctlResult.ours(Map.of(), "--help").out())
                 .contains("cluster-health", "endpoint health|status", "Examples:");
-        assertThat(Ran.ours(Map.of(), "put", "--help").out()).contains("--prev-kv");
+        assertThat(EtcdctlResult.ours(Map.of(), "put", "--help").out()).contains("--prev-kv");
     }
 }

@@ -4,13 +4,13 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import turtlelab.drivers.api.Driver;
-import turtlelab.drivers.api.Tools;
+import turtlelab.drivers.api.HostTools;
 import turtlelab.drivers.cloud.CloudDriver;
 import turtlelab.drivers.docker.DockerDriver;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.drivers.netns.NetnsDriver;
-import turtlelab.drivers.netns.Requirements;
+import turtlelab.drivers.netns.NetnsPreflight;
 import turtlelab.drivers.vagrant.VagrantDriver;
 
 /**
@@ -29,7 +29,7 @@ public final class Drivers {
 
     /**
  * Opens the named driver, which keeps its state in the given directory.
- * @throws LabFailure if the name is unknown
+ * @throws LabException if the name is unknown
  */
     public static Driver open(String name, Path state) {
         return switch (name) {
@@ -45,22 +45,22 @@ public final class Drivers {
     /**
  * Returns a requirement that this host does not meet, with its fix; empty if all are met.
  * @param environment supplies the {@code PATH} to search
- * @throws LabFailure if the name is unknown
+ * @throws LabException if the name is unknown
  */
-    public static Optional<String> lacking(String name, Map<String, String> environment) {
+    public static Optional<String> unmetRequirement(String name, Map<String, String> environment) {
         return switch (name) {
             case LocalDriver.NAME -> Optional.empty();
-            case NetnsDriver.NAME -> Requirements.lacking(environment);
-            case DockerDriver.NAME -> DockerDriver.lacking(environment);
-            case VagrantDriver.NAME -> Tools.lacking(environment, "vagrant", "ssh");
-            case CloudDriver.NAME -> CloudDriver.lacking(environment);
+            case NetnsDriver.NAME -> NetnsPreflight.unmetRequirement(environment);
+            case DockerDriver.NAME -> DockerDriver.unmetRequirement(environment);
+            case VagrantDriver.NAME -> HostTools.findMissing(environment, "vagrant", "ssh");
+            case CloudDriver.NAME -> CloudDriver.unmetRequirement(environment);
             default -> throw unknown(name);
         };
     }
 
-    private static LabFailure unknown(String name) {
-        return new LabFailure(
-                LabFailure.Kind.CONFIGURATION,
+    private static LabException unknown(String name) {
+        return new LabException(
+                LabException.Kind.CONFIGURATION,
                 "there is no driver '%s'; this labctl has: %s".formatted(name, NAMES));
     }
 }

@@ -13,11 +13,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.api.Tools;
+import turtlelab.drivers.api.HostTools;
 import turtlelab.features.stage.CommandLineLab;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.labctl.fault.kind.FaultKind;
 
 /** Faults on whole clusters, through the command line. */
 class ClusterFaultsIT {
@@ -25,7 +25,7 @@ class ClusterFaultsIT {
 
     @BeforeEach
     void create(@TempDir Path folder) throws IOException {
-        Thorough.only("a cluster for each case");
+        ThoroughMode.only("a cluster for each case");
         lab = new CommandLineLab(folder, "127.0.90");
     }
 
@@ -71,7 +71,7 @@ class ClusterFaultsIT {
 
     @Test
     void sixEtcdNodesElectALeaderWhileTheSeventhIsIsolated() throws Exception {
-        assumeTrue(Tools.lacking(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
+        assumeTrue(HostTools.findMissing(System.getenv(), "etcd").isEmpty(), "etcd is not installed");
         lab.succeed("up --nodes 7 --engine etcd");
         var first = lab.succeed("fault add isolate leader").replaceAll("(?s).*(turtle\\d).*", "$1");
 
@@ -82,7 +82,7 @@ class ClusterFaultsIT {
 
     private static boolean isHealthy(String url) {
         try (var http = NodeClient.transport()) {
-            return new NodeClient(http, url, Duration.ofSeconds(2)).health().found().isPresent();
+            return new NodeClient(http, url, Duration.ofSeconds(2)).health().toOptional().isPresent();
         }
     }
 
@@ -117,9 +117,9 @@ class ClusterFaultsIT {
     }
 
     private static String randomFault(SplittableRandom random) {
-        var kinds = Stream.of(Kind.values()).filter(it -> it.usage().contains("NODES")).toList();
+        var kinds = Stream.of(FaultKind.values()).filter(it -> it.usage().contains("NODES")).toList();
         var kind = kinds.get(random.nextInt(kinds.size()));
-        var length = kind != Kind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
+        var length = kind != FaultKind.RESTART && random.nextBoolean() ? " --for 300ms" : "";
         return kind + " turtle" + random.nextInt(1, 3) + length;
     }
 

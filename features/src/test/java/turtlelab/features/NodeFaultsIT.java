@@ -18,29 +18,29 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.Patience;
+import turtlelab.features.stage.ScenarioTimeouts;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.Json;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.fault.Faults;
-import turtlelab.labctl.fault.kind.Wish;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.kind.FaultSpec;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.action.Down;
-import turtlelab.labctl.lab.action.Start;
-import turtlelab.labctl.lab.action.Up;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * Tests of the actual effect of process, disk and clock faults on turtled.
  */
 class NodeFaultsIT {
 
-    private static final Duration LIMIT = Patience.ofSeconds(30);
+    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(30);
     private static final NodeSpec NODE = new NodeSpec("turtle1", "127.0.89.2", "10.0.89.2");
 
     /**
@@ -49,11 +49,11 @@ class NodeFaultsIT {
     private static final String DEEP = "deep".repeat(25);
 
     private LiveLab lab;
-    private Faults faults;
+    private FaultInjector faultInjector;
 
     @BeforeEach
-    void raise(@TempDir Path folder) throws InterruptedException {
-        Thorough.only("a real node for each fault");
+    void createLab(@TempDir Path folder) throws InterruptedException {
+        ThoroughMode.only("a real node for each fault");
         lab =
                 LiveLab.on(
                         new Lab(
@@ -65,55 +65,55 @@ class NodeFaultsIT {
                                 "box",
                                 List.of(NODE)),
                         new LabFolder(folder.resolve(DEEP)));
-        faults = new Faults(lab, Progress.silent());
-        new Up(lab, Progress.silent(), LIMIT).run();
+        faultInjector = new FaultInjector(lab, ProgressReporter.silent());
+        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
     }
 
     @AfterEach
     void takeDown() throws InterruptedException {
         if (lab != null) {
-            new Down(lab, Progress.silent(), LIMIT).run();
+            new DownAction(lab, ProgressReporter.silent(), TIMEOUT).run();
             assertThat(lab.folder().path()).doesNotExist();
         }
     }
 
     @Test
     void clocksAreOffByTheSumOfTheirFaultsAlsoAfterARestart() throws Exception {
-        strike("clock-offset all -10m");
+        inject("clock-offset all -10m");
         assertThat(minutesAhead()).isEqualTo(-10);
-        strike("restart all");
+        inject("restart all");
         await(() -> minutesAhead() == -10);
-        strike("clock-jump all +1h --every 500ms");
+        inject("clock-jump all +1h --every 500ms");
         await(() -> minutesAhead() == 50);
         await(() -> minutesAhead() == -10);
-        faults.healOwn();
+        faultInjector.healOwn();
         assertThat(minutesAhead()).isZero();
-        strike("clock-drift all +900%");
+        inject("clock-drift all +900%");
         await(() -> minutesAhead() > 0);
     }
 
     @Test
-    void aSlowDiskHoldsUpWritesAndAFailingOneEndsTheNodeUntilItsTimeIsUp() throws Exception {
-        strike("disk-slow all 1100ms");
+    void aSlowDiskDelaysWritesAndAFailingOneStopsTheNodeUntilExpiry() throws Exception {
+        inject("disk-slow all 1100ms");
         long before = lab.time().nanos();
         assertThat(write()).isPresent();
         assertThat(lab.time().since(before)).isGreaterThan(Duration.ofMillis(1100));
         await(() -> log().contains("slow fdatasync"));
-        faults.healOwn();
+        faultInjector.healOwn();
 
-        strike("disk-error all --for 5s");
+        inject("disk-error all --for 5s");
         assertThat(write()).isEmpty();
         await(() -> log().contains("the disk is failing"));
-        await(() -> faults.inForce().isEmpty() && write().isPresent());
+        await(() -> faultInjector.active().isEmpty() && write().isPresent());
     }
 
     @Test
-    void aStarvingNodeStandsStillAndGoesOnInTurn() throws Exception {
-        strike("starve all 70%");
+    void aThrottledNodeAlternatelyPausesAndRuns() throws Exception {
+        inject("starve all 70%");
         for (boolean paused : List.of(true, false, true)) {
             await(() -> lab.process(NODE).orElseThrow().paused() == paused);
         }
-        faults.healOwn();
+        faultInjector.healOwn();
         assertThat(lab.process(NODE).orElseThrow().paused()).isFalse();
     }
 
@@ -122,18 +122,18 @@ class NodeFaultsIT {
         for (int i = 0; i < 10; i++) {
             assertThat(write()).isPresent();
         }
-        strike("flip-byte all");
-        assertThatThrownBy(() -> new Start(lab, Progress.silent(), LIMIT).run(List.of(NODE)))
+        inject("flip-byte all");
+        assertThatThrownBy(() -> new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(List.of(NODE)))
                 .hasMessageContaining("died right after its start")
                 .hasMessageContaining(".wal");
     }
 
-    private void strike(String fault) throws InterruptedException {
-        faults.add(Wish.parse(fault), true);
+    private void inject(String fault) throws InterruptedException {
+        faultInjector.add(FaultSpec.parse(fault), true);
     }
 
     private void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(Deadline.in(LIMIT, lab.time()).await(Duration.ofMillis(20), condition))
+        assertThat(Deadline.in(TIMEOUT, lab.time()).await(Duration.ofMillis(20), condition))
                 .as(this::log)
                 .isTrue();
     }
@@ -153,7 +153,7 @@ class NodeFaultsIT {
     private Optional<Instant> write() {
         var put =
                 HttpRequest.newBuilder(URI.create(lab.endpoint(NODE) + "/v2/keys/k?value=v&ttl=1"))
-                        .timeout(LIMIT)
+                        .timeout(TIMEOUT)
                         .PUT(HttpRequest.BodyPublishers.noBody());
         try (var http = NodeClient.transport()) {
             var answer =

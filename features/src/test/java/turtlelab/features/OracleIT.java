@@ -2,7 +2,7 @@ package turtlelab.features;
 
 import org.junit.platform.suite.api.BeforeSuite;
 import org.junit.platform.suite.api.Suite;
-import turtlelab.features.stage.Curtain;
+import turtlelab.features.stage.ScenarioHooks;
 
 /**
  * A second run of all scenarios against real etcd, in a parallel process, which shows that they test etcd's behaviour and not our implementation. {@code -Doracle.skip} skips it.
@@ -15,9 +15,9 @@ public class OracleIT extends AcceptanceIT {
     @BeforeSuite
     static void onTheRealEtcd() {
         if (Boolean.getBoolean("oracle.skip")) {
-            System.setProperty(Curtain.LEFT_OUT, "oracle.skip is set");
+            System.setProperty(ScenarioHooks.SKIP_REASON, "oracle.skip is set");
         } else if (System.getProperty("lab.engine", "").equals("etcd")) {
-            System.setProperty(Curtain.LEFT_OUT, "all scenarios run on etcd already");
+            System.setProperty(ScenarioHooks.SKIP_REASON, "all scenarios run on etcd already");
         }
         System.setProperty("lab.engine", "etcd");
         System.setProperty(REPORT, System.getProperty(REPORT, "target/site/serenity") + "-etcd");

@@ -12,11 +12,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.features.stage.Built;
-import turtlelab.join.base.Http;
-import turtlelab.join.base.Thorough;
+import turtlelab.features.stage.BuiltPrograms;
+import turtlelab.join.base.SimpleHttp;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * Tests that the output of {@code labctl config --format} starts the node, on both engines.
@@ -24,7 +24,7 @@ import turtlelab.labctl.lab.Programs;
 class PrintedConfigIT {
 
     private static final int NET = 151;
-    private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final Map<String, String> STARTS =
             Map.of(
                     "yaml", "exec \"$0\" --config-file \"$1\"",
@@ -36,7 +36,7 @@ class PrintedConfigIT {
     @ParameterizedTest
     @ValueSource(strings = {"ETCD", "TURTLED"})
     void eachFormatStartsIt(Engine engine) throws Exception {
-        Thorough.only("it starts six processes");
+        ThoroughMode.only("it starts six processes");
         assumeTrue(engine == Engine.TURTLED || EtcdProcess.isInstalled());
         int net = engine == Engine.ETCD ? NET : NET + 1;
         var host = "127.2.%d.2".formatted(net);
@@ -47,16 +47,16 @@ class PrintedConfigIT {
                 nodes: [{ name: turtle1, local: %s, vm: 10.0.0.2 }]
                 """
                         .formatted(host));
-        var program = Programs.ofThisMachine(System.getenv()).daemon(engine).toString();
+        var program = ProgramLocator.ofThisMachine(System.getenv()).daemon(engine).toString();
         for (var start : STARTS.entrySet()) {
             var file = printed(start.getKey());
             var command = List.of("sh", "-c", start.getValue(), program, file.toString());
             try (var node = EtcdProcess.run(command, Map.of(), folder.resolve("log"), host)) {
                 assertThat(node.isHealthyWithin(60)).as(node::output).isTrue();
-                assertThat(body(Http.Request.get(node.clientUrl() + "/v2/members")))
+                assertThat(body(SimpleHttp.Request.get(node.clientUrl() + "/v2/members")))
                         .contains("turtle1");
                 var two = "{\"compare\":[{\"key\":\"YQ==\"},{\"key\":\"Yg==\"}]}";
-                assertThat(body(Http.Request.postJson(node.clientUrl() + "/v3/kv/txn", two)))
+                assertThat(body(SimpleHttp.Request.postJson(node.clientUrl() + "/v3/kv/txn", two)))
                         .contains("too many operations");
             }
         }
@@ -64,18 +64,18 @@ class PrintedConfigIT {
 
     private Path printed(String format) throws Exception {
         var file = folder.resolve("printed");
-        var program = Built.program("labctl/bin/labctl").toString();
+        var program = BuiltPrograms.program("labctl/bin/labctl").toString();
         var labctl =
                 new ProcessBuilder(program, "config", "--format", format)
                         .directory(folder.toFile())
                         .redirectOutput(file.toFile())
                         .start();
-        assertThat(labctl.waitFor(LIMIT)).isTrue();
+        assertThat(labctl.waitFor(TIMEOUT)).isTrue();
         assertThat(labctl.exitValue()).isZero();
         return file;
     }
 
-    private static String body(Http.Request request) throws Exception {
-        return Http.send(request, LIMIT).body();
+    private static String body(SimpleHttp.Request request) throws Exception {
+        return SimpleHttp.send(request, TIMEOUT).body();
     }
 }

@@ -29,35 +29,35 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import turtlelab.classroom.event.Event;
-import turtlelab.classroom.event.Source;
-import turtlelab.classroom.journal.Journal;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.journal.EventJournal;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.Patience;
+import turtlelab.features.stage.ScenarioTimeouts;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.base.Thorough;
-import turtlelab.join.motion.Pace;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.join.motion.ClockSpeed;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.fault.Faults;
-import turtlelab.labctl.fault.kind.Wish;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.kind.FaultSpec;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.Relayed;
-import turtlelab.labctl.lab.action.Down;
-import turtlelab.labctl.lab.action.Start;
-import turtlelab.labctl.lab.action.Up;
-import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.look.LabStatus;
 import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.motion.Motion;
-import turtlelab.labctl.motion.Timekeeper;
-import turtlelab.labctl.relay.Passing;
-import turtlelab.labctl.render.Progress;
-import turtlelab.labctl.setting.Settings;
-import turtlelab.labctl.view.source.Lookout;
-import turtlelab.labctl.warden.GateLine;
+import turtlelab.labctl.motion.RaftEventSources;
+import turtlelab.labctl.motion.TimeController;
+import turtlelab.labctl.relay.MessageEvent;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.view.source.LabMonitor;
+import turtlelab.labctl.warden.RelayControlClient;
 
 /**
  * Tests on three real nodes whose clock is slowed, paused and stepped manually.
@@ -66,23 +66,23 @@ import turtlelab.labctl.warden.GateLine;
 @Execution(ExecutionMode.SAME_THREAD)
 class SlowMotionIT {
 
-    private static final Duration LIMIT = Patience.ofSeconds(60);
-    private static final Duration GLANCE = Duration.ofMillis(20);
-    private static final int MOST_STEPS = 100;
+    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+    private static final int MAX_STEPS = 100;
 
     /**
  * Timeouts long enough that a busy host causes no election.
  */
-    private static final Settings SETTINGS = Settings.NONE.with("election-timeout", "3000");
+    private static final LabSettings SETTINGS = LabSettings.NONE.with("election-timeout", "3000");
 
     private final HttpClient http = NodeClient.transport();
-    private final Queue<Event> seen = new ConcurrentLinkedQueue<>();
+    private final Queue<LabEvent> seen = new ConcurrentLinkedQueue<>();
     private final List<Thread> sources = new ArrayList<>();
     private LiveLab lab;
-    private Timekeeper time;
+    private TimeController time;
 
     @BeforeAll
-    void raise(@TempDir Path folder) throws InterruptedException {
+    void createLab(@TempDir Path folder) throws InterruptedException {
         var nodes =
                 IntStream.of(1, 2, 3)
                         .mapToObj(
@@ -92,71 +92,71 @@ class SlowMotionIT {
                         .toList();
         var plan = new Lab("local", Engine.TURTLED, "t", "256m", Ports.STANDARD, "box", nodes);
         lab = LiveLab.on(plan.withSettings(SETTINGS), new LabFolder(folder.resolve(".lab")));
-        time = new Timekeeper(lab);
-        new Up(lab, Progress.silent(), LIMIT).run(Relayed.PEERS);
+        time = new TimeController(lab);
+        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run(RelayMode.PEERS);
     }
 
     @AfterEach
     void runAgain() throws InterruptedException {
         for (var source : sources) {
             source.interrupt();
-            assertThat(source.join(LIMIT)).isTrue();
+            assertThat(source.join(TIMEOUT)).isTrue();
         }
         sources.clear();
         seen.clear();
-        time.set(Pace.FULL);
-        new Start(lab, Progress.silent(), LIMIT).run(lab.lab().nodes());
+        time.set(ClockSpeed.FULL);
+        new StartAction(lab, ProgressReporter.silent(), TIMEOUT).run(lab.lab().nodes());
     }
 
     @AfterAll
-    void takeDownWhileTimeStands() throws InterruptedException {
+    void takeDownWhileTimeIsPaused() throws InterruptedException {
         try {
-            time.set(Pace.HAND);
+            time.set(ClockSpeed.HAND);
         } finally {
-            new Down(lab, Progress.silent(), LIMIT).run();
+            new DownAction(lab, ProgressReporter.silent(), TIMEOUT).run();
         }
         assertThat(lab.folder().path()).doesNotExist();
     }
 
     @Test
-    void aWriteIsCommittedByTheFirstAcceptanceThatIsLetThrough() throws Exception {
+    void aWriteIsCommittedByTheFirstDeliveredAcknowledgement() throws Exception {
         watch(sources());
         var leader = leader();
-        await(() -> seen(Event.Message.class).anyMatch(it -> it.kind().equals("heartbeat")));
-        time.set(Pace.HAND);
+        await(() -> seen(LabEvent.Message.class).anyMatch(it -> it.kind().equals("heartbeat")));
+        time.set(ClockSpeed.HAND);
         var write = put(leader, "greeting");
         await(() -> entry(leader.name(), "greeting").isPresent());
         long index = entry(leader.name(), "greeting").orElseThrow().index();
 
         var append = stepUntilHeld("append", index);
         assertThat(entry(append.link().to(), "greeting")).isEmpty();
-        time.go(Optional.of(append.number()));
+        time.deliverHeld(Optional.of(append.number()));
         await(() -> entry(append.link().to(), "greeting").isPresent());
         var accepted = stepUntilHeld("append-accepted", index);
         assertThat(write).isNotDone();
-        assertThat(Look.at(lab).allHealthy()).isTrue();
+        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
 
-        time.go(Optional.of(accepted.number()));
-        assertThat(write.get(LIMIT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
-        assertThat(lab.client(leader).status().found().orElseThrow().commitIndex())
+        time.deliverHeld(Optional.of(accepted.number()));
+        assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
+        assertThat(lab.client(leader).status().toOptional().orElseThrow().commitIndex())
                 .isEqualTo(index);
-        assertThat(seen(Event.Message.class).filter(it -> it.number() == append.number()))
-                .extracting(Event.Message::fate)
-                .containsExactly(Event.Fate.HELD, Event.Fate.PASSED);
-        assertThat(seen(Event.Clock.class)).extracting(Event.Clock::rate).containsExactly(1.0, 0.0);
+        assertThat(seen(LabEvent.Message.class).filter(it -> it.number() == append.number()))
+                .extracting(LabEvent.Message::fate)
+                .containsExactly(LabEvent.Delivery.HELD, LabEvent.Delivery.PASSED);
+        assertThat(seen(LabEvent.Clock.class)).extracting(LabEvent.Clock::rate).containsExactly(1.0, 0.0);
     }
 
     @Test
-    void anErrorThatTheLensHasCountedComesIntoThePicture() throws Exception {
+    void anErrorCountedByTheInspectorAppearsInTheView() throws Exception {
         var journal =
-                new Journal(InstantSource.system(), lab.time(), GLANCE, it -> seen.add(it.event()));
+                new EventJournal(InstantSource.system(), lab.time(), POLL_INTERVAL, it -> seen.add(it.event()));
         var leader = leader();
-        try (var _ = new Lookout(() -> Optional.of(lab), journal, lab.time(), List.of())) {
-            var deadline = Deadline.in(LIMIT, lab.time());
-            while (seen(Event.Moment.class).noneMatch(it -> it.text().contains("OutOfRange"))) {
+        try (var _ = new LabMonitor(() -> Optional.of(lab), journal, lab.time(), List.of())) {
+            var deadline = Deadline.in(TIMEOUT, lab.time());
+            while (seen(LabEvent.Moment.class).noneMatch(it -> it.text().contains("OutOfRange"))) {
                 assertThat(deadline.isOver()).as("over, after %s", seen).isFalse();
-                var news = journal.news(journal.news(0).last());
-                if (news.picture().log(leader.name()).flatMap(Event.Log::last).isPresent()) {
+                var update = journal.poll(journal.poll(0).last());
+                if (update.view().log(leader.name()).flatMap(LabEvent.Log::last).isPresent()) {
                     post(leader, "/v3/kv/range", "{\"key\":\"aw==\",\"revision\":999999}");
                 }
             }
@@ -168,32 +168,32 @@ class SlowMotionIT {
         watch(sources().subList(0, 1)); // only the Raft inspectors: messages need no delay
         var old = leader();
         long term = term();
-        time.set(Pace.HAND);
-        var faults = new Faults(lab, Progress.silent());
-        faults.add(Wish.parse("kill " + old.name()), true);
+        time.set(ClockSpeed.HAND);
+        var faultInjector = new FaultInjector(lab, ProgressReporter.silent());
+        faultInjector.add(FaultSpec.parse("kill " + old.name()), true);
         var kinds = new ArrayList<String>();
-        for (int step = 0; step < MOST_STEPS && Look.at(lab).leader().isEmpty(); step++) {
+        for (int step = 0; step < MAX_STEPS && LabStatus.probe(lab).leader().isEmpty(); step++) {
             var held = time.held();
             held.stream().limit(1).forEach(it -> kinds.add(it.kind()));
-            var _ = held.isEmpty() ? time.next() : time.go(Optional.empty());
+            var _ = held.isEmpty() ? time.next() : time.deliverHeld(Optional.empty());
         }
         assertThat(kinds)
                 .containsSubsequence("pre-vote", "pre-vote-granted", "vote", "vote-granted");
         assertThat(term()).isGreaterThan(term);
         var heir = leader().name();
-        await(() -> roles(heir).contains(Event.Office.LEADER));
-        assertThat(roles(heir)).containsSubsequence(Event.Office.ASKING, Event.Office.CANDIDATE);
+        await(() -> roles(heir).contains(LabEvent.RaftRole.LEADER));
+        assertThat(roles(heir)).containsSubsequence(LabEvent.RaftRole.ASKING, LabEvent.RaftRole.CANDIDATE);
 
         seen.clear();
-        faults.healOwn();
-        await(() -> roles(old.name()).contains(Event.Office.FOLLOWER));
+        faultInjector.healOwn();
+        await(() -> roles(old.name()).contains(LabEvent.RaftRole.FOLLOWER));
         await(
                 () ->
-                        seen(Event.Patience.class)
+                        seen(LabEvent.Patience.class)
                                         .filter(it -> it.name().equals(old.name()))
                                         .count()
                                 > 3);
-        assertThat(seen(Event.Patience.class).filter(it -> it.name().equals(old.name())).distinct())
+        assertThat(seen(LabEvent.Patience.class).filter(it -> it.name().equals(old.name())).distinct())
                 .as("its time stands, too")
                 .hasSize(1);
     }
@@ -203,49 +203,49 @@ class SlowMotionIT {
         var leader = leader();
         long term = term();
         var done = new AtomicBoolean();
-        var answers = new ConcurrentLinkedQueue<Integer>();
-        int changes = Thorough.times(200, 1000);
-        var chance = new SplittableRandom(25);
-        var paces = List.of(Pace.values());
-        var loads = lab.lab().nodes().stream().map(it -> load(it, done, answers)).toList();
-        try (var gate = new GateLine(lab.lodge())) {
-            await(() -> !answers.isEmpty());
+        var responses = new ConcurrentLinkedQueue<Integer>();
+        int changes = ThoroughMode.times(200, 1000);
+        var random = new SplittableRandom(25);
+        var paces = List.of(ClockSpeed.values());
+        var loads = lab.lab().nodes().stream().map(it -> load(it, done, responses)).toList();
+        try (var gate = new RelayControlClient(lab.faultDaemon())) {
+            await(() -> !responses.isEmpty());
             for (int change = 0, at = 0; change < changes; change++) {
-                at = (at + chance.nextInt(1, paces.size())) % paces.size();
+                at = (at + random.nextInt(1, paces.size())) % paces.size();
                 gate.set(paces.get(at), Duration.ofMillis(100));
-                lab.time().pause(Duration.ofMillis(paces.get(at) == Pace.FULL ? 15 : 1));
+                lab.time().pause(Duration.ofMillis(paces.get(at) == ClockSpeed.FULL ? 15 : 1));
             }
         } finally {
             done.set(true);
-            time.set(Pace.FULL);
+            time.set(ClockSpeed.FULL);
         }
         for (var load : loads) {
-            load.get(LIMIT.toSeconds(), TimeUnit.SECONDS);
+            load.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
-        assertThat(answers).hasSizeGreaterThan(10).isSubsetOf(200, 201);
+        assertThat(responses).hasSizeGreaterThan(10).isSubsetOf(200, 201);
         assertThat(leader()).isEqualTo(leader);
         assertThat(term()).isEqualTo(term);
     }
 
     @Test
-    void aLeaseAndARequestOutliveTheirTimeWhileItStands() throws Exception {
-        Thorough.only("waits until both would be over");
+    void leasesAndRequestsDoNotExpireWhileTimeIsPaused() throws Exception {
+        ThoroughMode.only("waits until both would be over");
         var leader = leader();
         assertThat(post(leader, "/v3/lease/grant", "{\"ID\":7,\"TTL\":5}")).contains("\"7\"");
-        time.set(Pace.HAND);
+        time.set(ClockSpeed.HAND);
         var write = put(leader, "patient");
-        assertThat(Deadline.in(Duration.ofSeconds(13), lab.time()).await(GLANCE, write::isDone))
+        assertThat(Deadline.in(Duration.ofSeconds(13), lab.time()).await(POLL_INTERVAL, write::isDone))
                 .isFalse();
-        time.set(Pace.FULL);
-        assertThat(write.get(LIMIT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
+        time.set(ClockSpeed.FULL);
+        assertThat(write.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS).statusCode()).isEqualTo(201);
         assertThat(post(leader, "/v3/lease/timetolive", "{\"ID\":7}")).contains("grantedTTL");
     }
 
     /**
  * Delivers any older messages that are queued ahead.
  */
-    private Passing stepUntilHeld(String kind, long index) throws InterruptedException {
-        var deadline = Deadline.in(LIMIT, lab.time());
+    private MessageEvent stepUntilHeld(String kind, long index) throws InterruptedException {
+        var deadline = Deadline.in(TIMEOUT, lab.time());
         while (!deadline.isOver()) {
             var held = time.held();
             var wanted =
@@ -254,32 +254,32 @@ class SlowMotionIT {
                             .findFirst();
             var older = held.stream().filter(it -> !it.routine() && it.index() < index).findFirst();
             if (older.isPresent()) {
-                time.go(older.map(Passing::number));
+                time.deliverHeld(older.map(MessageEvent::number));
             } else if (wanted.isPresent()) {
                 return wanted.get();
             }
-            lab.time().pause(GLANCE);
+            lab.time().pause(POLL_INTERVAL);
         }
         throw new AssertionError("no " + kind + " among " + time.held());
     }
 
     private CompletableFuture<Boolean> load(
-            NodeSpec node, AtomicBoolean done, Queue<Integer> answers) {
+            NodeSpec node, AtomicBoolean done, Queue<Integer> responses) {
         return put(node, "load")
                 .thenComposeAsync(
                         answer -> {
-                            answers.add(answer.statusCode());
+                            responses.add(answer.statusCode());
                             return done.get()
                                     ? CompletableFuture.completedFuture(true)
-                                    : load(node, done, answers);
+                                    : load(node, done, responses);
                         });
     }
 
-    private void watch(List<Source> which) {
+    private void watch(List<LabEventSource> which) {
         which.forEach(source -> sources.add(Thread.ofVirtual().start(() -> follow(source))));
     }
 
-    private void follow(Source source) {
+    private void follow(LabEventSource source) {
         try {
             source.follow(seen::add);
         } catch (InterruptedException _) { // the test is over
@@ -291,15 +291,15 @@ class SlowMotionIT {
         return seen.stream().filter(type::isInstance).map(type::cast);
     }
 
-    private List<Event.Office> roles(String node) {
-        return seen(Event.Role.class)
+    private List<LabEvent.RaftRole> roles(String node) {
+        return seen(LabEvent.Role.class)
                 .filter(it -> it.name().equals(node))
-                .map(Event.Role::role)
+                .map(LabEvent.Role::role)
                 .toList();
     }
 
-    private Optional<Event.Entry> entry(String node, String key) {
-        return seen(Event.Log.class)
+    private Optional<LabEvent.Entry> entry(String node, String key) {
+        return seen(LabEvent.Log.class)
                 .filter(it -> it.name().equals(node))
                 .flatMap(it -> it.entries().stream())
                 .filter(it -> it.kind().equals("put") && it.key().endsWith(key))
@@ -307,11 +307,11 @@ class SlowMotionIT {
     }
 
     private NodeSpec leader() throws InterruptedException {
-        return Look.settled(lab, LIMIT).leader().orElseThrow().node();
+        return LabStatus.settled(lab, TIMEOUT).leader().orElseThrow().node();
     }
 
     private long term() throws InterruptedException {
-        return Look.settled(lab, LIMIT).leader().flatMap(NodeReport::status).orElseThrow().term();
+        return LabStatus.settled(lab, TIMEOUT).leader().flatMap(NodeReport::status).orElseThrow().term();
     }
 
     private CompletableFuture<HttpResponse<String>> put(NodeSpec node, String key) {
@@ -323,16 +323,16 @@ class SlowMotionIT {
     private String post(NodeSpec node, String path, String json) throws Exception {
         var request =
                 HttpRequest.newBuilder(URI.create(lab.endpoint(node) + path))
-                        .timeout(LIMIT)
+                        .timeout(TIMEOUT)
                         .POST(HttpRequest.BodyPublishers.ofString(json));
         return http.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
     }
 
     private void await(BooleanSupplier condition) throws InterruptedException {
-        assertThat(Deadline.in(LIMIT, lab.time()).await(GLANCE, condition)).as("in time").isTrue();
+        assertThat(Deadline.in(TIMEOUT, lab.time()).await(POLL_INTERVAL, condition)).as("in time").isTrue();
     }
 
-    private List<Source> sources() {
-        return Motion.sources(() -> lab, _ -> {});
+    private List<LabEventSource> sources() {
+        return RaftEventSources.sources(() -> lab, _ -> {});
     }
 }

@@ -31,11 +31,11 @@ public final class EventJson {
 
     private EventJson() {}
 
-    public static String write(Seen seen) {
+    public static String write(TimedEvent timedEvent) {
         try {
-            var fields = JSON.writeValueAsString(seen.event()).substring(1);
-            var head = "{\"type\":\"" + type(seen.event().getClass()) + "\",\"at\":" + seen.at();
-            return head + (fields.length() == 1 ? "" : ",") + Printable.spelt(fields);
+            var fields = JSON.writeValueAsString(timedEvent.event()).substring(1);
+            var head = "{\"type\":\"" + type(timedEvent.event().getClass()) + "\",\"at\":" + timedEvent.at();
+            return head + (fields.length() == 1 ? "" : ",") + Printable.escaped(fields);
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("events are plain records", e);
         }
@@ -44,24 +44,24 @@ public final class EventJson {
     /**
  * Returns empty for a truncated line or an unknown event type.
  */
-    public static Optional<Seen> read(String line) {
+    public static Optional<TimedEvent> read(String line) {
         var json = Json.read(line);
-        return Stream.of(Event.class.getPermittedSubclasses())
-                .filter(form -> type(form).equals(json.path("type").asText()))
+        return Stream.of(LabEvent.class.getPermittedSubclasses())
+                .filter(eventType -> type(eventType).equals(json.path("type").asText()))
                 .findFirst()
-                .flatMap(form -> event(json, form.asSubclass(Event.class)))
-                .map(event -> new Seen(json.path("at").asLong(), event));
+                .flatMap(eventType -> event(json, eventType.asSubclass(LabEvent.class)))
+                .map(event -> new TimedEvent(json.path("at").asLong(), event));
     }
 
-    private static Optional<Event> event(JsonNode json, Class<? extends Event> form) {
+    private static Optional<LabEvent> event(JsonNode json, Class<? extends LabEvent> eventType) {
         try {
-            return Optional.of(JSON.treeToValue(json, form));
+            return Optional.of(JSON.treeToValue(json, eventType));
         } catch (JsonProcessingException _) {
             return Optional.empty();
         }
     }
 
-    private static String type(Class<?> form) {
-        return WireNames.of(form);
+    private static String type(Class<?> eventType) {
+        return WireNames.of(eventType);
     }
 }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * The definition of an incident. Its texts may contain placeholders in braces, which {@link Shift} expands.
+ * The definition of an incident. Its texts may contain placeholders in braces, which {@link IncidentAttempt} expands.
  * @param headline the pager's first line; names no node
  * @param hints from the vaguest to the most explicit
  */
@@ -28,11 +28,11 @@ public record Incident(
     /**
  * The explanation shown afterwards.
  */
-    public record Debrief(String cause, List<Sign> signs, String repair, String worse) {}
+    public record Debrief(String cause, List<Symptom> symptoms, String repair, String worse) {}
 
     /**
  * A command that reveals the cause.
  * @param key a substring that identifies it among the learner's commands
  */
-    public record Sign(String command, String key, String shows) {}
+    public record Symptom(String command, String key, String shows) {}
 }

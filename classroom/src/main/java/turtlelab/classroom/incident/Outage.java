@@ -11,7 +11,7 @@ public record Outage(long from, long to) {
     /**
  * Shorter gaps are the canary's own pauses, or a slow response.
  */
-    private static final long SHORTEST = 3_000;
+    private static final long MIN_MILLIS = 3_000;
 
     /** The gaps between the beginning, these ascending acknowledgements and the end. */
     public static List<Outage> between(List<Long> acknowledged, long end) {
@@ -19,7 +19,7 @@ public record Outage(long from, long to) {
         var within = acknowledged.stream().filter(it -> it >= 0 && it <= end);
         long last = 0;
         for (long next : Stream.concat(within, Stream.of(end)).toList()) {
-            if (next - last >= SHORTEST) {
+            if (next - last >= MIN_MILLIS) {
                 outages.add(new Outage(last, next));
             }
             last = next;

@@ -5,62 +5,62 @@ import java.net.InetSocketAddress;
 import java.net.URI;
 import java.time.Duration;
 import java.time.InstantSource;
-import turtlelab.classroom.hand.Hands;
-import turtlelab.classroom.journal.Feed;
-import turtlelab.classroom.web.Site;
+import turtlelab.classroom.hand.ActionExecutor;
+import turtlelab.classroom.journal.EventFeed;
+import turtlelab.classroom.web.PageServer;
 
 /**
  * An HTTP server for the live view of one lab and its actions.
  */
 public final class ViewServer implements AutoCloseable {
-    private final Site site;
-    private final Readers readers;
+    private final PageServer server;
+    private final EventStreams streams;
 
-    private ViewServer(Site site, Readers readers) {
-        this.site = site;
-        this.readers = readers;
+    private ViewServer(PageServer server, EventStreams streams) {
+        this.server = server;
+        this.streams = streams;
     }
 
     /**
  * Starts listening; port 0 picks a free one.
  * @throws IOException if it cannot listen; the message names the fix
  */
-    public static ViewServer start(InetSocketAddress where, Feed feed, Hands hands)
+    public static ViewServer start(InetSocketAddress where, EventFeed feed, ActionExecutor executor)
             throws IOException {
-        return start(where, new Readers(feed, InstantSource.system()), hands, Site.PATIENCE);
+        return start(where, new EventStreams(feed, InstantSource.system()), executor, PageServer.IDLE_TIMEOUT);
     }
 
     static ViewServer start(
-            InetSocketAddress where, Readers readers, Hands hands, Duration patience)
+            InetSocketAddress where, EventStreams streams, ActionExecutor executor, Duration timeout)
             throws IOException {
-        var deeds = new Deeds(hands);
-        var site =
-                Site.start(
+        var actions = new ActionEndpoint(executor);
+        var server =
+                PageServer.start(
                         where,
                         "page",
-                        patience,
+                        timeout,
                         routes -> {
-                            routes.read("/events", readers::serve);
-                            routes.change("/what-if", deeds::whatIf);
-                            routes.change("/do", deeds::perform);
+                            routes.read("/events", streams::serve);
+                            routes.change("/what-if", actions::preview);
+                            routes.change("/do", actions::perform);
                         });
-        return new ViewServer(site, readers);
+        return new ViewServer(server, streams);
     }
 
     /** What a browser opens, with the token behind {@code #}. */
     public URI address() {
-        return site.address();
+        return server.address();
     }
 
     /**
  * The time since the last reader left; zero while one is connected.
  */
-    public Duration unread() {
-        return readers.unread();
+    public Duration idleTime() {
+        return streams.idleTime();
     }
 
     @Override
     public void close() {
-        site.close();
+        server.close();
     }
 }

@@ -27,12 +27,12 @@ record PageFiles(String folder) {
             if (file == null) {
                 throw missing();
             }
-            http.contentType(TYPES.getOrDefault(parts.group(2), Policy.TEXT))
+            http.contentType(TYPES.getOrDefault(parts.group(2), SecurityHeaders.TEXT))
                     .result(file.readAllBytes());
         }
     }
 
-    private static Refusal missing() {
-        return new Refusal(404, "There is nothing here; the page is at /.");
+    private static WebException missing() {
+        return new WebException(404, "There is nothing here; the page is at /.");
     }
 }

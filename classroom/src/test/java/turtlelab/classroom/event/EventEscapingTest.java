@@ -10,9 +10,9 @@ class EventEscapingTest {
     void jsonEscapesControlCharactersAndKeepsTheirValue() {
         var text = new String(new int[] {0x9b, 0x202e, 0x7f, 'ü'}, 0, 4);
         var escaped = "\\u009b\\u202e\\u007fü";
-        var seen = new Seen(1, new Event.Caption(text));
-        assertThat(EventJson.write(seen)).contains(escaped);
-        assertThat(EventJson.read(EventJson.write(seen))).contains(seen);
+        var timedEvent = new TimedEvent(1, new LabEvent.Caption(text));
+        assertThat(EventJson.write(timedEvent)).contains(escaped);
+        assertThat(EventJson.read(EventJson.write(timedEvent))).contains(timedEvent);
         assertThat(Json.write(text)).contains(escaped);
     }
 }

@@ -8,8 +8,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
-import turtlelab.classroom.room.message.Message;
-import turtlelab.classroom.room.teacher.Order;
+import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 
 /** The event format and the room's routes of release 13f3e079. Never edit the golden file. */
 class WireCompatibilityTest {
@@ -29,12 +29,12 @@ class WireCompatibilityTest {
 
     @Test
     void eventTypesAndRoutesKeepTheirNames() {
-        assertThat(names(Event.class))
+        assertThat(names(LabEvent.class))
                 .contains(
                         "lab node role patience log message flow members faults key unlisted clock caption moment lesson"
                                 .split(" ", -1));
-        assertThat(names(Message.class)).contains("join", "at", "help", "listen", "leave");
-        assertThat(names(Order.class))
+        assertThat(names(SeatMessage.class)).contains("join", "at", "help", "listen", "leave");
+        assertThat(names(TeacherCommand.class))
                 .contains("show", "export", "say", "reset", "lower", "dismiss");
     }
 

@@ -2,15 +2,15 @@ package turtlelab.classroom.house;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.house.Layers;
-import turtlelab.join.house.TopDown;
+import turtlelab.join.house.PackageLayers;
+import turtlelab.join.house.LayeringRules;
 
 /**
  * The allowed dependencies between the classroom's packages.
  */
-class ArchitectureTest implements TopDown {
-    private static final Layers LAYERS =
-            Layers.of(
+class ArchitectureTest implements LayeringRules {
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     "turtlelab.classroom.",
                     List.of("page", "room"),
                     List.of("web", "lesson", "incident", "journal"),
@@ -18,7 +18,7 @@ class ArchitectureTest implements TopDown {
                     List.of("event"));
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 

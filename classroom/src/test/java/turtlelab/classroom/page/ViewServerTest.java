@@ -16,7 +16,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.classroom.hand.Deed;
+import turtlelab.classroom.hand.LabAction;
 
 /** The rules that keep other sites, and whoever has no token, away from a lab. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -26,19 +26,19 @@ class ViewServerTest {
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
     static final String KILL = "{\"verb\":\"kill\",\"words\":[\"turtle1\"]}";
 
-    private final OneFrame feed = new OneFrame();
-    private final NotingHands hands = new NotingHands();
+    private final SingleFrameFeed feed = new SingleFrameFeed();
+    private final RecordingActionExecutor executor = new RecordingActionExecutor();
     private final ViewServer server;
     private final URI address;
 
     ViewServerTest() throws IOException {
-        server = ViewServer.start(ANY_PORT, feed, hands);
+        server = ViewServer.start(ANY_PORT, feed, executor);
         address = server.address();
     }
 
     @BeforeEach
     void forget() {
-        hands.done.clear();
+        executor.done.clear();
     }
 
     @AfterAll
@@ -53,25 +53,25 @@ class ViewServerTest {
     }
 
     @Test
-    void aTakenPortIsToldWithItsCure() {
+    void aPortInUseIsReportedWithAFix() {
         var taken = new InetSocketAddress(ANY_PORT.getAddress(), address.getPort());
 
-        assertThatThrownBy(() -> ViewServer.start(taken, feed, hands))
+        assertThatThrownBy(() -> ViewServer.start(taken, feed, executor))
                 .isInstanceOf(IOException.class)
                 .hasMessageContaining("port " + address.getPort() + " of ")
                 .hasMessageContaining("--port");
     }
 
     @Test
-    void aReaderGetsTheWholePictureFirst() throws IOException {
+    void aReaderGetsASnapshotFirst() throws IOException {
         var answer = get("/events").beginning();
 
         assertThat(answer.head()).contains("text/event-stream", "Cache-Control: no-store");
-        assertThat(answer.body()).isEqualTo("id: 7-1\nevent: whole\ndata: " + OneFrame.JSON + "\n");
+        assertThat(answer.body()).isEqualTo("id: 7-1\nevent: whole\ndata: " + SingleFrameFeed.JSON + "\n");
     }
 
     @Test
-    void aReaderWhoComesBackGoesOnAfterHisLastFrame() throws IOException {
+    void aReconnectingReaderResumesAfterItsLastFrame() throws IOException {
         var answer = get("/events").with("Last-Event-ID", "7-42").beginning();
 
         assertThat(answer.body()).startsWith("id: 7-42\nevent: beat\n");
@@ -81,7 +81,7 @@ class ViewServerTest {
     @ValueSource(strings = {"/", "/web/text.js", "/events", "/do", "/nothing"})
     void aForeignNameReadsNothing(String path) throws IOException {
         for (var host : List.of("other.example:" + address.getPort(), "127.0.0.1:1", "localhost")) {
-            var answer = get(path).with("Host", host).answer();
+            var answer = get(path).with("Host", host).response();
 
             assertThat(answer.status()).isEqualTo(421);
             assertThat(answer.body()).isEqualTo("Open the address that labctl has printed.");
@@ -90,7 +90,7 @@ class ViewServerTest {
 
     @Test
     void localhostIsNoForeignName() throws IOException {
-        var answer = get("/").with("Host", "localhost:" + address.getPort()).answer();
+        var answer = get("/").with("Host", "localhost:" + address.getPort()).response();
 
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).contains("<title>Turtle Lab");
@@ -109,7 +109,7 @@ class ViewServerTest {
         assertRefused(kill().without("Authorization"), 401);
         assertRefused(kill().with("Authorization", "Bearer " + "0".repeat(32)), 401);
         assertRefused(
-                Ask.change(address, "/do?" + address.getFragment(), KILL)
+                RawPageRequest.change(address, "/do?" + address.getFragment(), KILL)
                         .without("Authorization")
                         .with("Cookie", address.getFragment()),
                 401);
@@ -119,14 +119,14 @@ class ViewServerTest {
     void aChangeIsASmallPostOfJson() throws IOException {
         assertRefused(get("/do").withTokenOf(address), 405);
         assertRefused(kill().with("Content-Type", "text/plain"), 415);
-        assertRefused(Ask.change(address, "/do", padded(64 * 1024 + 1)), 413);
-        assertThat(Ask.change(address, "/do", padded(64 * 1024)).answer().status()).isEqualTo(200);
+        assertRefused(RawPageRequest.change(address, "/do", padded(64 * 1024 + 1)), 413);
+        assertThat(RawPageRequest.change(address, "/do", padded(64 * 1024)).response().status()).isEqualTo(200);
     }
 
     @Test
     void aPreflightIsRefused() throws IOException {
         assertRefused(
-                new Ask(address, "OPTIONS", "/do")
+                new RawPageRequest(address, "OPTIONS", "/do")
                         .with("Origin", "http://other.example")
                         .with("Access-Control-Request-Method", "POST"),
                 403);
@@ -145,38 +145,38 @@ class ViewServerTest {
                 "[]",
                 ""
             })
-    void onlyAVerbOfTheListWithCheckedWordsIsDone(String json) throws IOException {
-        assertRefused(Ask.change(address, "/do", json), 400);
+    void onlyKnownActionsWithValidArgumentsRun(String json) throws IOException {
+        assertRefused(RawPageRequest.change(address, "/do", json), 400);
     }
 
     @Test
-    void whatIfTellsTheCommandAndChangesNothing() throws IOException {
-        var answer = Ask.change(address, "/what-if", KILL).answer();
+    void aPreviewReturnsTheCommandAndChangesNothing() throws IOException {
+        var answer = RawPageRequest.change(address, "/what-if", KILL).response();
 
         assertThat(answer.body())
                 .isEqualTo(
                         "{\"command\":\"labctl kill turtle1\",\"safe\":true,"
                                 + "\"sentence\":\"Writes go on.\",\"without\":[\"turtle1\"]}");
-        assertThat(hands.done).isEmpty();
+        assertThat(executor.done).isEmpty();
     }
 
     @Test
     void whatAGuardRefusesIsDoneByASecondRequestThatNamesItsSentence() throws IOException {
         var remove = "{\"verb\":\"remove\",\"words\":[\"turtle2\"]%s}";
-        var first = Ask.change(address, "/do", remove.replace("%s", "")).answer();
-        assertThat(first.body()).contains("\"ending\":\"refused\"", NotingHands.GUARD);
-        assertThat(hands.done).isEmpty();
+        var first = RawPageRequest.change(address, "/do", remove.replace("%s", "")).response();
+        assertThat(first.body()).contains("\"ending\":\"refused\"", RecordingActionExecutor.GUARD);
+        assertThat(executor.done).isEmpty();
 
-        var despite = ",\"despite\":\"" + NotingHands.GUARD + "\"";
-        var second = Ask.change(address, "/do", remove.replace("%s", despite)).answer();
+        var despite = ",\"despite\":\"" + RecordingActionExecutor.GUARD + "\"";
+        var second = RawPageRequest.change(address, "/do", remove.replace("%s", despite)).response();
 
         assertThat(second.body()).contains("\"ending\":\"done\"");
-        assertThat(hands.done).containsExactly(new Deed(Deed.Verb.REMOVE, List.of("turtle2")));
+        assertThat(executor.done).containsExactly(new LabAction(LabAction.Type.REMOVE, List.of("turtle2")));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"/", "/web/base.css", "/events", "/do", "/nothing", "/%2e%2e/x"})
-    void everyAnswerCarriesThePolicy(String path) throws IOException {
+    void everyResponseCarriesThePolicy(String path) throws IOException {
         assertThat(get(path).beginning().head())
                 .contains(
                         "Content-Security-Policy: default-src 'none'; script-src 'self';"
@@ -193,25 +193,25 @@ class ViewServerTest {
     @ValueSource(
             strings = {"/page/ViewServer.class", "/room/index.html", "/web/../page/", "/web/no.js"})
     void onlyTheFilesOfThePageAreServed(String path) throws IOException {
-        assertThat(get(path).answer().status()).isEqualTo(404);
+        assertThat(get(path).response().status()).isEqualTo(404);
     }
 
-    private void assertRefused(Ask ask, int status) throws IOException {
-        var answer = ask.answer();
+    private void assertRefused(RawPageRequest request, int status) throws IOException {
+        var answer = request.response();
         assertThat(answer.status()).as(answer.body()).isEqualTo(status);
         assertThat(answer.head()).doesNotContain("Access-Control");
-        assertThat(hands.done).isEmpty();
+        assertThat(executor.done).isEmpty();
     }
 
     private static String padded(int bytes) {
         return KILL + " ".repeat(bytes - KILL.length());
     }
 
-    private Ask get(String path) {
-        return new Ask(address, "GET", path);
+    private RawPageRequest get(String path) {
+        return new RawPageRequest(address, "GET", path);
     }
 
-    private Ask kill() {
-        return Ask.change(address, "/do", KILL);
+    private RawPageRequest kill() {
+        return RawPageRequest.change(address, "/do", KILL);
     }
 }

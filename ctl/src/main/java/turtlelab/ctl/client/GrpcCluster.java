@@ -47,75 +47,75 @@ public final class GrpcCluster implements AutoCloseable {
     /**
  * How long to wait for a handshake before trying the next endpoint.
  */
-    private static final Duration GREETING = Duration.ofSeconds(1);
+    private static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(1);
 
-    private Whereabouts whereabouts;
-    private final Patience patience;
-    private final Access access;
+    private EndpointResolver resolver;
+    private final GrpcTimeouts timeouts;
+    private final CtlCredentials ctlCredentials;
     private final Map<String, ManagedChannel> channels = new HashMap<>();
 
     /**
  * Creates a client that connects lazily.
  * @param endpoints {@code host:port} or URLs
  */
-    public GrpcCluster(List<String> endpoints, Patience patience) {
-        this(Whereabouts.fixed(endpoints), patience, Access.OPEN);
+    public GrpcCluster(List<String> endpoints, GrpcTimeouts timeouts) {
+        this(EndpointResolver.fixed(endpoints), timeouts, CtlCredentials.OPEN);
     }
 
     /** A cluster whose endpoints may change. */
-    public GrpcCluster(Whereabouts whereabouts, Patience patience, Access access) {
-        this.access = access;
-        this.whereabouts = whereabouts;
-        this.patience = patience;
+    public GrpcCluster(EndpointResolver resolver, GrpcTimeouts timeouts, CtlCredentials ctlCredentials) {
+        this.ctlCredentials = ctlCredentials;
+        this.resolver = resolver;
+        this.timeouts = timeouts;
     }
 
     public List<String> endpoints() {
-        return whereabouts.known();
+        return resolver.known();
     }
 
-    public Access access() {
-        return access;
+    public CtlCredentials access() {
+        return ctlCredentials;
     }
 
     /**
  * Makes a call that is safe to retry.
  */
-    public <T> T read(Function<Channel, T> call) throws CallFailed {
-        return ask(call, true);
+    public <T> T read(Function<Channel, T> call) throws GrpcCallException {
+        return invoke(call, true);
     }
 
     /**
  * Makes a call that must not be applied twice.
  */
-    public <T> T write(Function<Channel, T> call) throws CallFailed {
-        return ask(call, false);
+    public <T> T write(Function<Channel, T> call) throws GrpcCallException {
+        return invoke(call, false);
     }
 
     /**
  * Calls this endpoint only.
  */
-    public <T> T askOnly(String endpoint, Function<Channel, T> call) throws CallFailed {
-        return ask(endpoint, call, deadline(patience.call()));
+    public <T> T callEndpoint(String endpoint, Function<Channel, T> call) throws GrpcCallException {
+        return invoke(endpoint, call, deadline(timeouts.call()));
     }
 
-    private <T> T ask(Function<Channel, T> call, boolean mayBeRepeated) throws CallFailed {
-        var deadline = deadline(patience.call());
-        var failure = new CallFailed("", Status.UNAVAILABLE, false);
-        var rounds = List.<Supplier<List<String>>>of(this::endpoints, this::newcomers);
+    private <T> T invoke(Function<Channel, T> call, boolean idempotent) throws GrpcCallException {
+        var deadline = deadline(timeouts.call());
+        var failure = new GrpcCallException("", Status.UNAVAILABLE, false);
+        var rounds = List.<Supplier<List<String>>>of(this::endpoints, this::newEndpoints);
         for (var round : rounds) {
             var waiting = new ArrayDeque<>(round.get());
             while (!waiting.isEmpty()) {
                 var endpoint = waiting.remove();
-                if (isSilent(endpoint, deadline)) {
+                if (isStalled(endpoint, deadline)) {
                     waiting.add(endpoint); // slow or paused: try it again later
                     continue;
                 }
                 try {
-                    return ask(endpoint, call, deadline);
-                } catch (CallFailed e) {
+                    return invoke(endpoint, call, deadline);
+                } catch (GrpcCallException e) {
                     failure = e;
-                    boolean isElsewherePossible = e.isUnavailable() && !deadline.isExpired();
-                    if (!isElsewherePossible || (e.wasSent() && !mayBeRepeated)) throw e;
+                    boolean canFailOver = e.isUnavailable() && !deadline.isExpired();
+                    if (!canFailOver || (e.wasSent() && !idempotent)) throw e;
                 }
             }
         }
@@ -125,11 +125,11 @@ public final class GrpcCluster implements AutoCloseable {
     /**
  * False once the deadline has expired, so that the call itself reports the timeout.
  */
-    private boolean isSilent(String endpoint, Deadline deadline) {
+    private boolean isStalled(String endpoint, Deadline deadline) {
         try {
             var channel = channels.computeIfAbsent(endpoint, this::open);
-            var limit = deadline(GREETING).minimum(deadline);
-            return Silence.lastsUntil(limit, channel) && !deadline.isExpired();
+            var limit = deadline(HANDSHAKE_TIMEOUT).minimum(deadline);
+            return StalledEndpointDetector.isStalled(limit, channel) && !deadline.isExpired();
         } catch (StatusRuntimeException _) { // an unknown host, which the call reports
             return false;
         }
@@ -138,21 +138,21 @@ public final class GrpcCluster implements AutoCloseable {
     /**
  * Resolves the endpoints again and returns the new ones.
  */
-    private List<String> newcomers() {
+    private List<String> newEndpoints() {
         var before = endpoints();
-        whereabouts = whereabouts.again();
+        resolver = resolver.refresh();
         return endpoints().stream().filter(it -> !before.contains(it)).toList();
     }
 
-    private <T> T ask(String endpoint, Function<Channel, T> call, Deadline deadline)
-            throws CallFailed {
+    private <T> T invoke(String endpoint, Function<Channel, T> call, Deadline deadline)
+            throws GrpcCallException {
         try {
             var channel = channels.computeIfAbsent(endpoint, this::open);
             var limited = ClientInterceptors.intercept(channel, until(deadline));
-            var login = access.login();
+            var login = ctlCredentials.login();
             return login.isPresent() ? login.get().call(limited, call) : call.apply(limited);
         } catch (StatusRuntimeException e) {
-            throw new CallFailed(endpoint, e.getStatus(), !isNotConnected(e));
+            throw new GrpcCallException(endpoint, e.getStatus(), !isNotConnected(e));
         }
     }
 
@@ -177,21 +177,21 @@ public final class GrpcCluster implements AutoCloseable {
     }
 
     private ManagedChannel open(String endpoint) {
-        var credentials = access.credentials(endpoint);
+        var credentials = ctlCredentials.credentials(endpoint);
         var builder =
                 SocketUrl.parse(endpoint)
-                        .map(url -> SocketChannels.to(url, credentials))
+                        .map(url -> UnixGrpcChannels.to(url, credentials))
                         .orElseGet(() -> tcpChannel(address(endpoint), credentials))
                         .directExecutor()
                         .maxInboundMessageSize(Integer.MAX_VALUE)
                         .withOption(
                                 ChannelOption.CONNECT_TIMEOUT_MILLIS,
-                                (int) patience.dial().toMillis());
-        if (patience.keepalive().isPositive()) {
-            builder.keepAliveTime(patience.keepalive().toNanos(), TimeUnit.NANOSECONDS);
+                                (int) timeouts.dial().toMillis());
+        if (timeouts.keepalive().isPositive()) {
+            builder.keepAliveTime(timeouts.keepalive().toNanos(), TimeUnit.NANOSECONDS);
         }
-        if (patience.answer().isPositive()) {
-            builder.keepAliveTimeout(patience.answer().toNanos(), TimeUnit.NANOSECONDS);
+        if (timeouts.keepaliveTimeout().isPositive()) {
+            builder.keepAliveTimeout(timeouts.keepaliveTimeout().toNanos(), TimeUnit.NANOSECONDS);
         }
         return builder.build();
     }

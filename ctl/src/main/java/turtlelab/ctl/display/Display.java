@@ -19,7 +19,7 @@ import io.etcd.jetcd.api.ResponseHeader;
 import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchResponse;
 import java.util.List;
-import turtlelab.ctl.flag.CtlFailure;
+import turtlelab.ctl.flag.CtlException;
 
 /**
  * A printer of responses in the {@code --write-out} format. If the format does not support a response, the command fails even though it took effect.
@@ -129,11 +129,11 @@ public interface Display {
         throw unsupported();
     }
 
-    default void authStatus(AuthStatus status) {
+    default void authStatus(AuthStatusInfo status) {
         throw unsupported();
     }
 
-    private CtlFailure unsupported() {
-        return new CtlFailure(BAD_FEATURE, "Error: " + name() + " not supported as output format");
+    private CtlException unsupported() {
+        return new CtlException(BAD_FEATURE, "Error: " + name() + " not supported as output format");
     }
 }

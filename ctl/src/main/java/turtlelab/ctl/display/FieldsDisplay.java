@@ -245,7 +245,7 @@ public final class FieldsDisplay implements Display {
     }
 
     @Override
-    public void authStatus(AuthStatus status) {
+    public void authStatus(AuthStatusInfo status) {
         header(status.header());
         field("Enabled", status.enabled());
         unsigned("AuthRevision", status.revision());

@@ -30,7 +30,7 @@ public final class JsonDisplay extends MessageDisplay {
 
     @Override
     void write(Message message) {
-        out.println(GoJson.of(message));
+        out.println(GoProtoJson.of(message));
     }
 
     /**
@@ -40,13 +40,13 @@ public final class JsonDisplay extends MessageDisplay {
     public void watch(WatchResponse response) {
         var events =
                 response.getEventsList().stream()
-                        .map(GoJson::of)
+                        .map(GoProtoJson::of)
                         .collect(Collectors.joining(",", "[", "]"));
         out.println(
                 "{\"Header\":%s,\"Events\":%s,\"CompactRevision\":%d,\"Canceled\":%s,"
                         .concat("\"Created\":%s}")
                         .formatted(
-                                GoJson.of(response.getHeader()),
+                                GoProtoJson.of(response.getHeader()),
                                 response.hasHeader() ? events : "null",
                                 response.getCompactRevision(),
                                 response.getCanceled(),
@@ -99,7 +99,7 @@ public final class JsonDisplay extends MessageDisplay {
 
     /** Go's client has structures of its own here, with the header's fields among theirs. */
     private void lease(ResponseHeader header, String rest) {
-        var fields = GoJson.of(header);
+        var fields = GoProtoJson.of(header);
         out.println(fields.substring(0, fields.length() - 1) + "," + rest + "}");
     }
 
@@ -112,7 +112,7 @@ public final class JsonDisplay extends MessageDisplay {
                                         "{\"Endpoint\":%s,\"HashKV\":%s}"
                                                 .formatted(
                                                         GoText.json(it.endpoint()),
-                                                        GoJson.of(it.response())))
+                                                        GoProtoJson.of(it.response())))
                         .collect(Collectors.joining(",", "[", "]")));
     }
 
@@ -151,13 +151,13 @@ public final class JsonDisplay extends MessageDisplay {
 
     private static String json(EndpointStatus status) {
         return "{\"Endpoint\":%s,\"Status\":%s}"
-                .formatted(GoText.json(status.endpoint()), GoJson.of(status.status()));
+                .formatted(GoText.json(status.endpoint()), GoProtoJson.of(status.status()));
     }
 
     @Override
-    public void authStatus(AuthStatus status) {
+    public void authStatus(AuthStatusInfo status) {
         var enabled = status.enabled() ? ",\"enabled\":true" : "";
         var revision = status.revision() == 0 ? "" : ",\"authRevision\":" + status.revision();
-        out.println("{\"header\":" + GoJson.of(status.header()) + enabled + revision + "}");
+        out.println("{\"header\":" + GoProtoJson.of(status.header()) + enabled + revision + "}");
     }
 }

@@ -36,8 +36,8 @@ public final class ProtobufDisplay extends MessageDisplay {
  */
     @Override
     public void watch(WatchResponse response) {
-        var told = response.toBuilder().clearWatchId().clearCancelReason();
-        write(told.setHeader(response.getHeader()).build());
+        var visible = response.toBuilder().clearWatchId().clearCancelReason();
+        write(visible.setHeader(response.getHeader()).build());
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class ProtobufDisplay extends MessageDisplay {
     }
 
     @Override
-    public void authStatus(AuthStatus status) {
+    public void authStatus(AuthStatusInfo status) {
         var message = UnknownFieldSet.newBuilder();
         message.mergeLengthDelimitedField(1, status.header().toByteString());
         if (status.enabled()) {

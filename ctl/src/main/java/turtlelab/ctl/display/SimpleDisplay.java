@@ -23,7 +23,7 @@ import io.etcd.jetcd.api.TxnResponse;
 import io.etcd.jetcd.api.WatchResponse;
 import java.io.PrintStream;
 import java.util.List;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * The {@code simple} format: bare values, one per line.
@@ -41,7 +41,7 @@ public final class SimpleDisplay implements Display {
      * @param hex writes keys and values as hexadecimal escapes
      * @param onlyValues leaves out the keys of a {@code get}
      */
-    public SimpleDisplay(Streams streams, boolean hex, boolean onlyValues) {
+    public SimpleDisplay(StdStreams streams, boolean hex, boolean onlyValues) {
         this.out = streams.out();
         this.err = streams.err();
         this.hex = hex;
@@ -123,18 +123,18 @@ public final class SimpleDisplay implements Display {
 
     @Override
     public void leaseGrant(LeaseGrantResponse response) {
-        var name = LeaseName.of(response.getID());
+        var name = LeaseIdFormat.of(response.getID());
         out.println("lease %s granted with TTL(%ds)".formatted(name, response.getTTL()));
     }
 
     @Override
     public void leaseRevoke(long id, LeaseRevokeResponse response) {
-        out.println("lease %s revoked".formatted(LeaseName.of(id)));
+        out.println("lease %s revoked".formatted(LeaseIdFormat.of(id)));
     }
 
     @Override
     public void timeToLive(LeaseTimeToLiveResponse response, boolean keys) {
-        var name = LeaseName.of(response.getID());
+        var name = LeaseIdFormat.of(response.getID());
         if (response.getGrantedTTL() == 0) {
             out.println("lease %s already expired".formatted(name));
             return;
@@ -155,14 +155,14 @@ public final class SimpleDisplay implements Display {
 
     @Override
     public void keepAlive(LeaseKeepAliveResponse response) {
-        var name = LeaseName.of(response.getID());
+        var name = LeaseIdFormat.of(response.getID());
         out.println("lease %s keepalived with TTL(%d)".formatted(name, response.getTTL()));
     }
 
     @Override
     public void leases(ResponseHeader header, List<Long> ids) {
         out.println("found %d leases".formatted(ids.size()));
-        ids.forEach(it -> out.println(LeaseName.of(it)));
+        ids.forEach(it -> out.println(LeaseIdFormat.of(it)));
     }
 
     @Override
@@ -242,7 +242,7 @@ public final class SimpleDisplay implements Display {
     }
 
     @Override
-    public void authStatus(AuthStatus status) {
+    public void authStatus(AuthStatusInfo status) {
         out.println("Authentication Status: " + status.enabled());
         if (status.revision() != 0) {
             out.println("AuthRevision: " + status.revision());

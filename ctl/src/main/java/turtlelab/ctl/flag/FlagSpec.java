@@ -4,9 +4,9 @@ package turtlelab.ctl.flag;
  * A flag that a command knows.
  *
  * @param letter its short form, {@link #NO_LETTER} when it has none
- * @param meaning a phrase for the help
+ * @param description a phrase for the help
  */
-public record FlagSpec(String name, char letter, Kind kind, String meaning) {
+public record FlagSpec(String name, char letter, Kind kind, String description) {
 
     /**
  * Marks a flag without a short form.
@@ -30,35 +30,35 @@ public record FlagSpec(String name, char letter, Kind kind, String meaning) {
     /**
  * A boolean flag.
  */
-    public static FlagSpec onOff(String name, String meaning) {
-        return new FlagSpec(name, NO_LETTER, Kind.SWITCH, meaning);
+    public static FlagSpec onOff(String name, String description) {
+        return new FlagSpec(name, NO_LETTER, Kind.SWITCH, description);
     }
 
     /** A flag with a text. */
-    public static FlagSpec text(String name, String meaning) {
-        return new FlagSpec(name, NO_LETTER, Kind.TEXT, meaning);
+    public static FlagSpec text(String name, String description) {
+        return new FlagSpec(name, NO_LETTER, Kind.TEXT, description);
     }
 
     /**
  * A list flag, comma-separated or repeated.
  */
-    public static FlagSpec texts(String name, String meaning) {
-        return new FlagSpec(name, NO_LETTER, Kind.TEXTS, meaning);
+    public static FlagSpec texts(String name, String description) {
+        return new FlagSpec(name, NO_LETTER, Kind.TEXTS, description);
     }
 
     /** A flag with a whole number. */
-    public static FlagSpec number(String name, String meaning) {
-        return new FlagSpec(name, NO_LETTER, Kind.NUMBER, meaning);
+    public static FlagSpec number(String name, String description) {
+        return new FlagSpec(name, NO_LETTER, Kind.NUMBER, description);
     }
 
     /** A flag with a duration. */
-    public static FlagSpec duration(String name, String meaning) {
-        return new FlagSpec(name, NO_LETTER, Kind.DURATION, meaning);
+    public static FlagSpec duration(String name, String description) {
+        return new FlagSpec(name, NO_LETTER, Kind.DURATION, description);
     }
 
     /** The same with a short form. */
     public FlagSpec or(char letter) {
-        return new FlagSpec(name, letter, kind, meaning);
+        return new FlagSpec(name, letter, kind, description);
     }
 
     /**
@@ -70,6 +70,6 @@ public record FlagSpec(String name, char letter, Kind kind, String meaning) {
 
     /** Whether it can have this value. */
     public boolean accepts(String value) {
-        return Pflags.wrong(this, value).isEmpty();
+        return Pflags.error(this, value).isEmpty();
     }
 }

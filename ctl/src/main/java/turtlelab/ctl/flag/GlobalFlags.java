@@ -28,7 +28,7 @@ public final class GlobalFlags {
     /**
  * Uses this timeout unless the flag was given.
  */
-    public static void fallBack(Flags flags, Optional<Duration> limit, String flag) {
+    public static void fallBack(ParsedFlags flags, Optional<Duration> limit, String flag) {
         limit.ifPresent(it -> flags.putIfAbsent(flag, it.toSeconds() + "s"));
     }
 
@@ -36,11 +36,11 @@ public final class GlobalFlags {
  * Uses these TLS files unless the named flags were given.
  */
     public static void fallBack(
-            Flags flags, TlsFiles files, String certificate, String key, String authorities) {
+            ParsedFlags flags, TlsFiles files, String certificate, String key, String caFlag) {
         if (files.equals(TlsFiles.NONE)) {
             return;
         }
-        flags.putIfAbsent(authorities, files.authorities());
+        flags.putIfAbsent(caFlag, files.caFile());
         if (!flags.has(certificate) && !flags.has(key)) {
             flags.putIfAbsent(certificate, files.certificate());
             flags.putIfAbsent(key, files.key());

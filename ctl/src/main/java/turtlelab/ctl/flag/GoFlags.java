@@ -17,41 +17,41 @@ public final class GoFlags {
 
     /**
  * Parses the arguments.
- * @throws FlagFailure if one is invalid
+ * @throws GoFlagException if one is invalid
  */
-    public Flags parse(List<String> words) {
-        return parse(words, Integer.MAX_VALUE);
+    public ParsedFlags parse(List<String> args) {
+        return parse(args, Integer.MAX_VALUE);
     }
 
     /**
  * Parses the arguments.
- * @param ownWords after this many positional arguments, the next one starts a child command, whose flags are not parsed
- * @throws FlagFailure if one is invalid
+ * @param ownArgs after this many positional arguments, the next one starts a child command, whose flags are not parsed
+ * @throws GoFlagException if one is invalid
  */
-    public Flags parse(List<String> words, int ownWords) {
-        var flags = new Flags();
-        for (int i = 0; i < words.size(); i++) {
-            var word = words.get(i);
-            boolean isWord = !word.startsWith("-") || word.equals("-");
-            boolean isOthers = isWord && flags.words().size() >= ownWords;
-            if (word.equals("--") || isOthers) {
-                words.subList(isOthers ? i : i + 1, words.size()).forEach(flags::add);
+    public ParsedFlags parse(List<String> args, int ownArgs) {
+        var flags = new ParsedFlags();
+        for (int i = 0; i < args.size(); i++) {
+            var arg = args.get(i);
+            boolean isPositional = !arg.startsWith("-") || arg.equals("-");
+            boolean isChild = isPositional && flags.args().size() >= ownArgs;
+            if (arg.equals("--") || isChild) {
+                args.subList(isChild ? i : i + 1, args.size()).forEach(flags::add);
                 return flags;
             }
-            if (isWord) {
-                flags.add(word);
+            if (isPositional) {
+                flags.add(arg);
                 continue;
             }
-            var name = word.replaceFirst("^--?", "");
+            var name = arg.replaceFirst("^--?", "");
             var flag = find(name.replaceFirst("=.*$", ""));
             if (name.contains("=")) {
                 put(flags, flag, name.substring(name.indexOf('=') + 1));
             } else if (!flag.takesAValue()) {
                 put(flags, flag, "true");
-            } else if (++i < words.size()) {
-                put(flags, flag, words.get(i));
+            } else if (++i < args.size()) {
+                put(flags, flag, args.get(i));
             } else {
-                throw new FlagFailure("flag needs an argument: -" + name);
+                throw new GoFlagException("flag needs an argument: -" + name);
             }
         }
         return flags;
@@ -64,14 +64,14 @@ public final class GoFlags {
                 return flag;
             }
         }
-        throw new FlagFailure("flag provided but not defined: -" + name);
+        throw new GoFlagException("flag provided but not defined: -" + name);
     }
 
-    private static void put(Flags flags, FlagSpec flag, String value) {
+    private static void put(ParsedFlags flags, FlagSpec flag, String value) {
         boolean fits =
                 switch (flag.kind()) {
                     case TEXT, TEXTS -> true;
-                    case SWITCH -> truth(value).isPresent();
+                    case SWITCH -> parseBool(value).isPresent();
                     case NUMBER -> isNumber(value);
                     case DURATION -> GoDuration.parse(value).isPresent();
                 };
@@ -80,7 +80,7 @@ public final class GoFlags {
                     flag.kind() == FlagSpec.Kind.SWITCH
                             ? "invalid boolean value \"%s\" for -%s: parse error"
                             : "invalid value \"%s\" for flag -%s: parse error";
-            throw new FlagFailure(form.formatted(value, flag.name()));
+            throw new GoFlagException(form.formatted(value, flag.name()));
         }
         flags.put(flag, value);
     }
@@ -88,17 +88,17 @@ public final class GoFlags {
     /**
  * Parses a Go boolean; empty if invalid.
  */
-    static Optional<Boolean> truth(String word) {
-        return switch (word) {
+    static Optional<Boolean> parseBool(String arg) {
+        return switch (arg) {
             case "1", "t", "T", "true", "True", "TRUE" -> Optional.of(true);
             case "0", "f", "F", "false", "False", "FALSE" -> Optional.of(false);
             default -> Optional.empty();
         };
     }
 
-    static boolean isNumber(String word) {
+    static boolean isNumber(String arg) {
         try {
-            Long.decode(word.toLowerCase(Locale.ROOT));
+            Long.decode(arg.toLowerCase(Locale.ROOT));
             return true;
         } catch (NumberFormatException _) {
             return false;

@@ -16,48 +16,48 @@ public final class Pflags {
 
     /**
  * Parses the arguments.
- * @throws FlagFailure if one is invalid
+ * @throws GoFlagException if one is invalid
  */
-    public Flags parse(List<String> words) {
-        var flags = new Flags();
-        for (var rest = words.iterator(); rest.hasNext(); ) {
-            var word = rest.next();
-            if (word.equals("--")) {
+    public ParsedFlags parse(List<String> args) {
+        var flags = new ParsedFlags();
+        for (var rest = args.iterator(); rest.hasNext(); ) {
+            var arg = rest.next();
+            if (arg.equals("--")) {
                 rest.forEachRemaining(flags::add);
-            } else if (word.startsWith("--")) {
-                readName(word, rest, flags);
-            } else if (word.startsWith("-") && !word.equals("-")) {
-                readLetters(word, rest, flags);
+            } else if (arg.startsWith("--")) {
+                readName(arg, rest, flags);
+            } else if (arg.startsWith("-") && !arg.equals("-")) {
+                readLetters(arg, rest, flags);
             } else {
-                flags.add(word);
+                flags.add(arg);
             }
         }
         return flags;
     }
 
-    private void readName(String word, Iterator<String> rest, Flags flags) {
-        int end = word.indexOf('=');
-        var name = end < 0 ? word.substring(2) : word.substring(2, end);
+    private void readName(String arg, Iterator<String> rest, ParsedFlags flags) {
+        int end = arg.indexOf('=');
+        var name = end < 0 ? arg.substring(2) : arg.substring(2, end);
         var flag =
                 known.stream()
                         .filter(it -> it.name().equals(name))
                         .findFirst()
-                        .orElseThrow(() -> new FlagFailure("unknown flag: --" + name));
+                        .orElseThrow(() -> new GoFlagException("unknown flag: --" + name));
         if (end >= 0) {
-            put(flags, flag, word.substring(end + 1));
+            put(flags, flag, arg.substring(end + 1));
         } else if (!flag.takesAValue()) {
             put(flags, flag, "true");
         } else if (rest.hasNext()) {
             put(flags, flag, rest.next());
         } else {
-            throw new FlagFailure("flag needs an argument: --" + name);
+            throw new GoFlagException("flag needs an argument: --" + name);
         }
     }
 
-    private void readLetters(String word, Iterator<String> rest, Flags flags) {
-        for (int i = 1; i < word.length(); i++) {
-            var flag = withLetter(word.charAt(i), word.substring(i));
-            var after = word.substring(i + 1);
+    private void readLetters(String arg, Iterator<String> rest, ParsedFlags flags) {
+        for (int i = 1; i < arg.length(); i++) {
+            var flag = withLetter(arg.charAt(i), arg.substring(i));
+            var after = arg.substring(i + 1);
             if (after.startsWith("=")) {
                 put(flags, flag, after.substring(1));
                 return;
@@ -67,7 +67,7 @@ public final class Pflags {
                 continue;
             }
             if (after.isEmpty() && !rest.hasNext()) {
-                throw new FlagFailure(
+                throw new GoFlagException(
                         "flag needs an argument: '%c' in -%c"
                                 .formatted(flag.letter(), flag.letter()));
             }
@@ -82,28 +82,28 @@ public final class Pflags {
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new FlagFailure(
+                                new GoFlagException(
                                         "unknown shorthand flag: '%c' in -%s"
                                                 .formatted(letter, letters)));
     }
 
-    private static void put(Flags flags, FlagSpec flag, String value) {
-        var wrong = wrong(flag, value);
-        if (!wrong.isEmpty()) {
+    private static void put(ParsedFlags flags, FlagSpec flag, String value) {
+        var error = error(flag, value);
+        if (!error.isEmpty()) {
             var name = flag.letter() == FlagSpec.NO_LETTER ? "" : "-" + flag.letter() + ", ";
-            throw new FlagFailure(
+            throw new GoFlagException(
                     "invalid argument \"%s\" for \"%s--%s\" flag: %s"
-                            .formatted(value, name, flag.name(), wrong));
+                            .formatted(value, name, flag.name(), error));
         }
         flags.put(flag, value);
     }
 
     /** What is wrong with a value of this flag, empty when nothing is. */
-    static String wrong(FlagSpec flag, String value) {
+    static String error(FlagSpec flag, String value) {
         return switch (flag.kind()) {
             case TEXT, TEXTS -> "";
             case SWITCH ->
-                    GoFlags.truth(value).isPresent()
+                    GoFlags.parseBool(value).isPresent()
                             ? ""
                             : "strconv.ParseBool: parsing \"" + value + "\": invalid syntax";
             case NUMBER ->
@@ -111,11 +111,11 @@ public final class Pflags {
                             ? ""
                             : "strconv.ParseInt: parsing \"" + value + "\": invalid syntax";
             case DURATION ->
-                    GoDuration.parse(value).isPresent() ? "" : "time: " + wrongDuration(value);
+                    GoDuration.parse(value).isPresent() ? "" : "time: " + durationError(value);
         };
     }
 
-    private static String wrongDuration(String value) {
+    private static String durationError(String value) {
         var form =
                 value.matches("[-+]?[\\d.]*\\d[\\d.]*")
                         ? "missing unit in duration \"%s\""

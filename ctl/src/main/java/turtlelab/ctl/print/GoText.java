@@ -13,7 +13,7 @@ public final class GoText {
     private static final char VERTICAL_TAB = 11;
     private static final int BYTE = 0xff;
     private static final int HEX = 16;
-    private static final int LONGEST = 4;
+    private static final int MAX_CHAR_BYTES = 4;
     private static final int REPLACEMENT = 0xfffd;
     private static final int SPACE = 0x20;
     private static final int DELETE = 0x7f;
@@ -90,7 +90,7 @@ public final class GoText {
  * Returns the length of the UTF-8 character here; 0 if invalid.
  */
     private static int length(byte[] bytes, int at) {
-        for (int length = 1; length <= LONGEST && at + length <= bytes.length; length++) {
+        for (int length = 1; length <= MAX_CHAR_BYTES && at + length <= bytes.length; length++) {
             var text = new String(bytes, at, length, UTF_8);
             boolean isWhole = text.codePointCount(0, text.length()) == 1;
             if (isWhole && text.codePointAt(0) != REPLACEMENT) return length;

@@ -2,12 +2,12 @@ package turtlelab.ctl.v2;
 
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.FlagFailure;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.GoFlagException;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.GoFlags;
-import turtlelab.ctl.setting.Setting;
-import turtlelab.ctl.v2.call.Call;
+import turtlelab.ctl.setting.CtlContext;
+import turtlelab.ctl.v2.call.V2Invocation;
 import turtlelab.ctl.v2.call.V2Flags;
 
 /**
@@ -17,42 +17,42 @@ public final class V2Program {
 
     private static final int USAGE = 1;
 
-    private final Setting setting;
+    private final CtlContext context;
 
-    public V2Program(Setting setting) {
-        this.setting = setting;
+    public V2Program(CtlContext context) {
+        this.context = context;
     }
 
     /**
  * Parses this command's flags and arguments.
- * @param words the whole command line, including the command
- * @throws CtlFailure if a flag is invalid
+ * @param args the whole command line, including the command
+ * @throws CtlException if a flag is invalid
  */
-    public Flags flags(V2Verb verb, List<String> words) {
+    public ParsedFlags flags(V2Subcommand command, List<String> args) {
         var known = new ArrayList<>(V2Flags.GLOBAL);
-        known.addAll(verb.flags());
+        known.addAll(command.flags());
         try {
-            var flags = new GoFlags(known).parse(words, ownWords(verb));
-            V2Flags.addEnvironment(flags, setting);
-            return flags.withWords(flags.words().subList(verb.size(), flags.words().size()));
-        } catch (FlagFailure e) {
-            setting.streams().out().println("Incorrect Usage: " + e.getMessage());
-            throw new CtlFailure(USAGE, String.valueOf(e.getMessage()));
+            var flags = new GoFlags(known).parse(args, ownArgs(command));
+            V2Flags.addEnvironment(flags, context);
+            return flags.withArgs(flags.args().subList(command.size(), flags.args().size()));
+        } catch (GoFlagException e) {
+            context.streams().out().println("Incorrect Usage: " + e.getMessage());
+            throw new CtlException(USAGE, String.valueOf(e.getMessage()));
         }
     }
 
     /**
  * The number of positional arguments before a child command begins.
  */
-    private static int ownWords(V2Verb verb) {
-        return verb == V2Verb.EXEC_WATCH ? 2 : Integer.MAX_VALUE;
+    private static int ownArgs(V2Subcommand command) {
+        return command == V2Subcommand.EXEC_WATCH ? 2 : Integer.MAX_VALUE;
     }
 
     /**
  * Runs the command.
- * @throws CtlFailure if it fails
+ * @throws CtlException if it fails
  */
-    public void run(V2Verb verb, Flags flags) throws InterruptedException {
-        verb.run(new Call(flags, setting));
+    public void run(V2Subcommand command, ParsedFlags flags) throws InterruptedException {
+        command.run(new V2Invocation(flags, context));
     }
 }

@@ -6,8 +6,8 @@ import io.etcd.jetcd.api.Compare;
 import io.etcd.jetcd.api.Compare.CompareResult;
 import io.etcd.jetcd.api.Compare.CompareTarget;
 import java.util.regex.Pattern;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.FlagFailure;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.GoFlagException;
 import turtlelab.ctl.flag.HexId;
 import turtlelab.ctl.print.GoText;
 
@@ -40,8 +40,8 @@ final class CompareLine {
                         .setResult(result(parts.group(2), line));
         try {
             setTarget(compare, target, GoText.unquoted(parts.group(3)), line);
-        } catch (NumberFormatException | FlagFailure _) {
-            throw new CtlFailure(TxnScript.BAD_LINE, "Error: invalid txn compare request: " + line);
+        } catch (NumberFormatException | GoFlagException _) {
+            throw new CtlException(TxnScript.BAD_LINE, "Error: invalid txn compare request: " + line);
         }
         return compare.build();
     }
@@ -86,7 +86,7 @@ final class CompareLine {
         return UnknownFieldSet.newBuilder().addField(LEASE_FIELD, field).build();
     }
 
-    private static CtlFailure malformed(String what) {
-        return new CtlFailure(TxnScript.BAD_LINE, "Error: malformed comparison: " + what);
+    private static CtlException malformed(String what) {
+        return new CtlException(TxnScript.BAD_LINE, "Error: malformed comparison: " + what);
     }
 }

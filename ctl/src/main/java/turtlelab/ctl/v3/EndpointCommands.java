@@ -16,14 +16,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import turtlelab.ctl.client.CallFailed;
+import turtlelab.ctl.client.GrpcCallException;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.display.Display;
 import turtlelab.ctl.display.EndpointHealth;
 import turtlelab.ctl.display.EndpointStatus;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.FlagFailure;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.GoFlagException;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.HexId;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.InParallel;
@@ -39,7 +39,7 @@ final class EndpointCommands {
     /**
  * A serializable read, which needs no quorum.
  */
-    private static final RangeRequest REHEARSAL = PROBE.toBuilder().setSerializable(true).build();
+    private static final RangeRequest WARM_UP = PROBE.toBuilder().setSerializable(true).build();
 
     private final Function<List<String>, GrpcCluster> opener;
     private final GrpcCluster cluster;
@@ -65,11 +65,11 @@ final class EndpointCommands {
         this.time = time;
     }
 
-    void health(Flags flags) throws InterruptedException {
+    void health(ParsedFlags flags) throws InterruptedException {
         var findings = InParallel.map(of(flags), this::health);
         display.health(findings);
         if (!findings.stream().allMatch(EndpointHealth::isHealthy)) {
-            throw new CtlFailure(Failures.FAILED, "Error: unhealthy cluster");
+            throw new CtlException(CtlErrors.FAILED, "Error: unhealthy cluster");
         }
     }
 
@@ -78,7 +78,7 @@ final class EndpointCommands {
  */
     private EndpointHealth health(String endpoint) {
         try (var one = opener.apply(List.of(endpoint))) {
-            var first = health(endpoint, one, REHEARSAL);
+            var first = health(endpoint, one, WARM_UP);
             return first.isHealthy() ? health(endpoint, one, PROBE) : first;
         }
     }
@@ -88,39 +88,39 @@ final class EndpointCommands {
         var error = "";
         try {
             one.read(channel -> KVGrpc.newBlockingStub(channel).range(probe));
-        } catch (CallFailed e) {
+        } catch (GrpcCallException e) {
             boolean isRefused = e.status().getCode() == Status.Code.PERMISSION_DENIED;
-            error = isRefused ? "" : Failures.text(e);
+            error = isRefused ? "" : CtlErrors.text(e);
         }
         return new EndpointHealth(endpoint, Duration.ofNanos(time.nanos() - start), error);
     }
 
-    void status(Flags flags, PrintStream err) {
+    void status(ParsedFlags flags, PrintStream err) {
         var found = new ArrayList<EndpointStatus>();
         var endpoints = of(flags);
         for (var endpoint : endpoints) {
             try {
                 found.add(new EndpointStatus(endpoint, status(endpoint)));
-            } catch (CallFailed e) {
+            } catch (GrpcCallException e) {
                 err.println(
                         "Failed to get the status of endpoint %s (%s)%s"
-                                .formatted(endpoint, Failures.text(e), Failures.cause(e, cluster)));
+                                .formatted(endpoint, CtlErrors.text(e), CtlErrors.cause(e, cluster)));
             }
         }
         display.status(found);
         if (found.size() < endpoints.size()) {
-            throw new CtlFailure(Failures.FAILED, "");
+            throw new CtlException(CtlErrors.FAILED, "");
         }
     }
 
-    private StatusResponse status(String endpoint) throws CallFailed {
+    private StatusResponse status(String endpoint) throws GrpcCallException {
         var request = StatusRequest.getDefaultInstance();
-        return cluster.askOnly(
+        return cluster.callEndpoint(
                 endpoint, channel -> MaintenanceGrpc.newBlockingStub(channel).status(request));
     }
 
     /** The endpoints of the command line, or those of all members. */
-    List<String> of(Flags flags) {
+    List<String> of(ParsedFlags flags) {
         if (!flags.isOn("cluster")) {
             return cluster.endpoints();
         }
@@ -133,26 +133,26 @@ final class EndpointCommands {
                     .flatMap(it -> it.getClientURLsList().stream())
                     .map(route)
                     .toList();
-        } catch (CallFailed e) {
-            throw new CtlFailure(
-                    Failures.FAILED,
+        } catch (GrpcCallException e) {
+            throw new CtlException(
+                    CtlErrors.FAILED,
                     "Error: failed to fetch endpoints from etcd cluster member list: "
-                            + Failures.text(e)
-                            + Failures.cause(e, cluster));
+                            + CtlErrors.text(e)
+                            + CtlErrors.cause(e, cluster));
         }
     }
 
-    void moveLeader(Flags flags) throws CallFailed {
-        if (flags.words().size() != 1) {
-            throw Failures.badArguments("move-leader command needs 1 argument");
+    void moveLeader(ParsedFlags flags) throws GrpcCallException {
+        if (flags.args().size() != 1) {
+            throw CtlErrors.badArguments("move-leader command needs 1 argument");
         }
-        long target = target(flags.words().getFirst());
+        long target = target(flags.args().getFirst());
         for (var endpoint : cluster.endpoints()) {
             var status = status(endpoint);
             if (new EndpointStatus(endpoint, status).isLeader()) {
                 var request = MoveLeaderRequest.newBuilder().setTargetID(target).build();
                 var response =
-                        cluster.askOnly(
+                        cluster.callEndpoint(
                                 endpoint,
                                 channel ->
                                         MaintenanceGrpc.newBlockingStub(channel)
@@ -161,15 +161,15 @@ final class EndpointCommands {
                 return;
             }
         }
-        throw Failures.badArguments(
+        throw CtlErrors.badArguments(
                 "no leader endpoint given at [" + String.join(" ", cluster.endpoints()) + "]");
     }
 
-    private static long target(String word) {
+    private static long target(String arg) {
         try {
-            return HexId.unsigned(word);
-        } catch (FlagFailure e) {
-            throw Failures.badArguments(String.valueOf(e.getMessage()));
+            return HexId.unsigned(arg);
+        } catch (GoFlagException e) {
+            throw CtlErrors.badArguments(String.valueOf(e.getMessage()));
         }
     }
 }

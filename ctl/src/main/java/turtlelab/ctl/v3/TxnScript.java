@@ -6,11 +6,11 @@ import io.etcd.jetcd.api.TxnRequest;
 import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.FlagFailure;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.GoFlagException;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.Pflags;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * A transaction as lines: compares, then what to do when they hold, then what to do otherwise; an
@@ -21,10 +21,10 @@ final class TxnScript {
     /** Exit code for a line that is not understood. */
     static final int BAD_LINE = 3;
 
-    private final Streams streams;
+    private final StdStreams streams;
     private final boolean isInteractive;
 
-    TxnScript(Streams streams, boolean isInteractive) {
+    TxnScript(StdStreams streams, boolean isInteractive) {
         this.streams = streams;
         this.isInteractive = isInteractive;
     }
@@ -65,25 +65,25 @@ final class TxnScript {
  * Reads a line and strips it.
  */
     private String line() {
-        return LineOfWords.read(streams.in())
-                .orElseThrow(() -> new CtlFailure(BAD_LINE, "Error: EOF"))
+        return InputLines.read(streams.in())
+                .orElseThrow(() -> new CtlException(BAD_LINE, "Error: EOF"))
                 .strip();
     }
 
     private RequestOp request(String line) {
-        var words = LineOfWords.words(line);
-        if (words.size() < 2) {
-            throw new CtlFailure(BAD_LINE, "Error: invalid txn compare request: " + line);
+        var args = InputLines.split(line);
+        if (args.size() < 2) {
+            throw new CtlException(BAD_LINE, "Error: invalid txn compare request: " + line);
         }
-        var operands = words.subList(1, words.size());
+        var operands = args.subList(1, args.size());
         try {
-            return switch (words.getFirst()) {
-                case "put" -> put(flags(V3Verb.PUT, operands));
-                case "get" -> get(flags(V3Verb.GET, operands));
-                case "del" -> delete(flags(V3Verb.DEL, operands));
+            return switch (args.getFirst()) {
+                case "put" -> put(flags(V3Subcommand.PUT, operands));
+                case "get" -> get(flags(V3Subcommand.GET, operands));
+                case "del" -> delete(flags(V3Subcommand.DEL, operands));
                 default -> throw invalid(line);
             };
-        } catch (FlagFailure _) {
+        } catch (GoFlagException _) {
             throw invalid(line);
         }
     }
@@ -91,24 +91,24 @@ final class TxnScript {
     /**
  * The rest of stdin belongs to the script, so it cannot supply the value.
  */
-    private static RequestOp put(Flags flags) {
+    private static RequestOp put(ParsedFlags flags) {
         var nothing = InputStream.nullInputStream();
-        return RequestOp.newBuilder().setRequestPut(KvRequests.put(flags, nothing)).build();
+        return RequestOp.newBuilder().setRequestPut(CtlKvRequests.put(flags, nothing)).build();
     }
 
-    private static RequestOp get(Flags flags) {
-        return RequestOp.newBuilder().setRequestRange(KvRequests.get(flags)).build();
+    private static RequestOp get(ParsedFlags flags) {
+        return RequestOp.newBuilder().setRequestRange(CtlKvRequests.get(flags)).build();
     }
 
-    private static RequestOp delete(Flags flags) {
-        return RequestOp.newBuilder().setRequestDeleteRange(KvRequests.delete(flags)).build();
+    private static RequestOp delete(ParsedFlags flags) {
+        return RequestOp.newBuilder().setRequestDeleteRange(CtlKvRequests.delete(flags)).build();
     }
 
-    private static Flags flags(V3Verb verb, List<String> operands) {
-        return new Pflags(verb.flags()).parse(operands);
+    private static ParsedFlags flags(V3Subcommand command, List<String> operands) {
+        return new Pflags(command.flags()).parse(operands);
     }
 
-    private static CtlFailure invalid(String line) {
-        return new CtlFailure(BAD_LINE, "Error: invalid txn request: " + line);
+    private static CtlException invalid(String line) {
+        return new CtlException(BAD_LINE, "Error: invalid txn request: " + line);
     }
 }

@@ -4,11 +4,11 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import turtlelab.ctl.flag.CtlFailure;
+import turtlelab.ctl.flag.CtlException;
 import turtlelab.ctl.flag.FlagSpec;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.GlobalFlags;
-import turtlelab.ctl.wire.SrvRecords;
+import turtlelab.ctl.wire.SrvDiscoveryFlags;
 
 /** The flags that every v3 command takes, and their {@code ETCDCTL_*} variables. */
 public final class V3Flags {
@@ -35,31 +35,31 @@ public final class V3Flags {
                     FlagSpec.onOff(
                             "insecure-transport", "no TLS unless a URL or a file says so (true)"),
                     FlagSpec.onOff("insecure-skip-tls-verify", "skip server certificate verification"),
-                    SrvRecords.plainToo(),
+                    SrvDiscoveryFlags.insecure(),
                     FlagSpec.text("cacert", "CA file for verifying servers"),
                     FlagSpec.text("cert", "client certificate file"),
                     FlagSpec.text("key", "client key file"),
                     FlagSpec.text("user", "NAME:PASSWORD, or NAME"),
                     FlagSpec.text("password", "password for --user; prompted if omitted"),
-                    SrvRecords.domain('d'),
-                    FlagSpec.text(SrvRecords.NAME, "service is _etcd-client-NAME"));
+                    SrvDiscoveryFlags.domain('d'),
+                    FlagSpec.text(SrvDiscoveryFlags.NAME, "service is _etcd-client-NAME"));
 
     private V3Flags() {}
 
     /**
      * Takes from the environment what the command line did not give.
      *
-     * @throws CtlFailure when both give the same
+     * @throws CtlException when both give the same
      */
     static void addEnvironment(
-            V3Verb verb, Flags flags, Map<String, String> environment, PrintStream err) {
+            V3Subcommand command, ParsedFlags flags, Map<String, String> environment, PrintStream err) {
         var unknown = new TreeMap<String, String>();
         environment.forEach(
                 (name, value) -> {
                     if (name.startsWith(GlobalFlags.PREFIX)) unknown.put(name, value);
                 });
         unknown.remove("ETCDCTL_API");
-        if (verb == V3Verb.WATCH) {
+        if (command == V3Subcommand.WATCH) {
             unknown.remove("ETCDCTL_WATCH_KEY");
             unknown.remove("ETCDCTL_WATCH_RANGE_END");
         }
@@ -68,7 +68,7 @@ public final class V3Flags {
             var value = unknown.remove(variable);
             if (value == null || value.isEmpty()) continue;
             if (flags.has(flag.name())) {
-                throw new CtlFailure(
+                throw new CtlException(
                         1,
                         "pkg/flags: conflicting environment variable \"%s\" is shadowed by"
                                         .formatted(variable)

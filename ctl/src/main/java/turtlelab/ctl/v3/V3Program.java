@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import turtlelab.ctl.client.CallFailed;
+import turtlelab.ctl.client.GrpcCallException;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.display.Display;
 import turtlelab.ctl.display.FieldsDisplay;
@@ -14,28 +14,28 @@ import turtlelab.ctl.display.JsonDisplay;
 import turtlelab.ctl.display.ProtobufDisplay;
 import turtlelab.ctl.display.SimpleDisplay;
 import turtlelab.ctl.display.TableDisplay;
-import turtlelab.ctl.flag.CtlFailure;
+import turtlelab.ctl.flag.CtlException;
 import turtlelab.ctl.flag.FlagSpec;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.GlobalFlags;
 import turtlelab.ctl.flag.Pflags;
-import turtlelab.ctl.setting.AddGuard;
-import turtlelab.ctl.setting.Prompt;
-import turtlelab.ctl.setting.Setting;
-import turtlelab.ctl.setting.Snapshots;
+import turtlelab.ctl.setting.MemberAddGuard;
+import turtlelab.ctl.setting.PasswordPrompt;
+import turtlelab.ctl.setting.CtlContext;
+import turtlelab.ctl.setting.SnapshotRunner;
 import turtlelab.ctl.v3.auth.AccessFlags;
-import turtlelab.ctl.v3.auth.AccountCommands;
+import turtlelab.ctl.v3.auth.V3AuthCommands;
 import turtlelab.ctl.v3.check.CheckCommands;
 import turtlelab.ctl.v3.lease.ElectCommand;
-import turtlelab.ctl.v3.lease.LeaseCommands;
+import turtlelab.ctl.v3.lease.V3LeaseCommands;
 import turtlelab.ctl.v3.lease.LockCommand;
 import turtlelab.ctl.v3.maintenance.MaintenanceCommands;
 import turtlelab.ctl.v3.maintenance.SnapshotCommands;
 import turtlelab.ctl.v3.watch.MirrorCommand;
-import turtlelab.ctl.v3.watch.WatchCommand;
-import turtlelab.ctl.wire.OtherKeyspace;
+import turtlelab.ctl.v3.watch.V3WatchCommand;
+import turtlelab.ctl.wire.KeyspaceHint;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 import turtlelab.join.tls.TlsFiles;
 
 /**
@@ -43,59 +43,59 @@ import turtlelab.join.tls.TlsFiles;
  */
 public final class V3Program {
 
-    private final Streams streams;
+    private final StdStreams streams;
     private final Map<String, String> environment;
     private final Clock time;
     private final UnaryOperator<String> route;
-    private final AddGuard guard;
-    private final Snapshots files;
+    private final MemberAddGuard guard;
+    private final SnapshotRunner files;
     private final TlsFiles certificates;
-    private final Optional<Duration> patience;
+    private final Optional<Duration> timeout;
 
-    public V3Program(Setting setting) {
-        this.streams = setting.streams();
-        this.environment = setting.environment();
-        this.time = setting.time();
-        this.route = setting.route();
-        this.guard = setting.guard();
-        this.certificates = setting.certificates();
-        this.patience = setting.patience();
-        this.files = setting.snapshots();
+    public V3Program(CtlContext context) {
+        this.streams = context.streams();
+        this.environment = context.environment();
+        this.time = context.time();
+        this.route = context.route();
+        this.guard = context.guard();
+        this.certificates = context.certificates();
+        this.timeout = context.timeout();
+        this.files = context.snapshotRunner();
     }
 
     /**
  * Runs one command.
- * @param words the whole command line, including the command
- * @throws FlagFailure if a flag is invalid
+ * @param args the whole command line, including the command
+ * @throws GoFlagException if a flag is invalid
  */
-    public void run(V3Verb verb, List<String> words) throws InterruptedException {
-        int separator = verb == V3Verb.WATCH ? words.indexOf("--") : -1;
-        int end = separator < 0 ? words.size() : separator;
-        var flags = flags(verb, words.subList(0, end));
-        V3Flags.addEnvironment(verb, flags, environment, streams.err());
+    public void run(V3Subcommand command, List<String> args) throws InterruptedException {
+        int separator = command == V3Subcommand.WATCH ? args.indexOf("--") : -1;
+        int end = separator < 0 ? args.size() : separator;
+        var flags = flags(command, args.subList(0, end));
+        V3Flags.addEnvironment(command, flags, environment, streams.err());
         GlobalFlags.fallBack(flags, certificates, "cert", "key", "cacert");
-        GlobalFlags.fallBack(flags, patience, V3Flags.COMMAND_TIMEOUT);
+        GlobalFlags.fallBack(flags, timeout, V3Flags.COMMAND_TIMEOUT);
 
         if (flags.isOn(GlobalFlags.DEBUG)) {
-            tellSettings(flags);
+            printSettings(flags);
         }
-        if (saysIt(verb, flags)) {
+        if (runOffline(command, flags)) {
             return;
         }
         var connections =
-                Connections.of(flags).with(new AccessFlags(flags).access(new Prompt(streams)));
-        try (var cluster = connections.limited()) {
-            if (verb.needsACluster()) {
+                V3Connections.of(flags).with(new AccessFlags(flags).access(new PasswordPrompt(streams)));
+        try (var cluster = connections.withTimeout()) {
+            if (command.needsACluster()) {
                 connections.logIn(cluster);
             }
             try {
-                if (verb.lasts()) {
-                    last(verb, flags, words.subList(end, words.size()), connections);
+                if (command.isLongLived()) {
+                    runLongLived(command, flags, args.subList(end, args.size()), connections);
                 } else {
-                    run(verb, flags, connections, cluster);
+                    run(command, flags, connections, cluster);
                 }
-            } catch (CallFailed e) {
-                throw Failures.of(e, cluster);
+            } catch (GrpcCallException e) {
+                throw CtlErrors.of(e, cluster);
             }
         }
     }
@@ -103,14 +103,14 @@ public final class V3Program {
     /**
  * Runs a command that needs no cluster; returns false for all others.
  */
-    private boolean saysIt(V3Verb verb, Flags flags) {
+    private boolean runOffline(V3Subcommand command, ParsedFlags flags) {
         var out = streams.out();
-        switch (verb) {
+        switch (command) {
             case VERSION -> out.print("etcdctl version: 3.4.23\nAPI version: 3.4\n");
-            case COMPLETION_BASH -> out.print(Completion.forBash(flags));
-            case COMPLETION_ZSH -> out.print(Completion.forZsh(flags));
-            case COMPLETION_FISH -> out.print(Completion.forFish(flags));
-            case COMPLETION_POWERSHELL -> out.print(Completion.forPowershell(flags));
+            case COMPLETION_BASH -> out.print(EtcdctlCompletion.forBash(flags));
+            case COMPLETION_ZSH -> out.print(EtcdctlCompletion.forZsh(flags));
+            case COMPLETION_FISH -> out.print(EtcdctlCompletion.forFish(flags));
+            case COMPLETION_POWERSHELL -> out.print(EtcdctlCompletion.forPowershell(flags));
             default -> {
                 return false;
             }
@@ -119,12 +119,12 @@ public final class V3Program {
     }
 
     /** Commands that make their own connections, and last until they are interrupted. */
-    private void last(V3Verb verb, Flags flags, List<String> rest, Connections connections)
-            throws CallFailed, InterruptedException {
+    private void runLongLived(V3Subcommand command, ParsedFlags flags, List<String> rest, V3Connections connections)
+            throws GrpcCallException, InterruptedException {
         var display = display(flags);
-        switch (verb) {
+        switch (command) {
             case WATCH ->
-                    new WatchCommand(connections, display, streams, time)
+                    new V3WatchCommand(connections, display, streams, time)
                             .run(flags, rest, environment);
             case LOCK -> new LockCommand(connections, streams, time).run(flags, display);
             case ELECT -> new ElectCommand(connections, display, time).run(flags, streams.err());
@@ -133,20 +133,20 @@ public final class V3Program {
             case CHECK_DATASCALE ->
                     new CheckCommands(connections, streams, time)
                             .datascale(flags, connections.endpoints().getFirst());
-            default -> throw new IllegalArgumentException(verb.words());
+            default -> throw new IllegalArgumentException(command.words());
         }
     }
 
-    private void run(V3Verb verb, Flags flags, Connections connections, GrpcCluster cluster)
-            throws CallFailed, InterruptedException {
+    private void run(V3Subcommand command, ParsedFlags flags, V3Connections connections, GrpcCluster cluster)
+            throws GrpcCallException, InterruptedException {
         var display = display(flags);
-        var keys = new KvCommands(cluster, streams);
-        var members = new MemberCommands(cluster, display, streams);
-        var leases = new LeaseCommands(cluster, display, time);
-        var endpoints = new EndpointCommands(connections::limited, cluster, display, time, route);
-        var upkeep = new MaintenanceCommands(cluster, display, streams);
+        var keys = new V3KvCommands(cluster, streams);
+        var members = new V3MemberCommands(cluster, display, streams);
+        var leases = new V3LeaseCommands(cluster, display, time);
+        var endpoints = new EndpointCommands(connections::withTimeout, cluster, display, time, route);
+        var maintenance = new MaintenanceCommands(cluster, display, streams);
         var snapshots = new SnapshotCommands(display, streams, files);
-        switch (verb) {
+        switch (command) {
             case PUT -> keys.put(flags, display);
             case GET -> get(flags, keys, cluster);
             case DEL -> keys.delete(flags, display);
@@ -163,66 +163,66 @@ public final class V3Program {
             case MEMBER_PROMOTE -> members.promote(flags);
             case ENDPOINT_HEALTH -> endpoints.health(flags);
             case ENDPOINT_STATUS -> endpoints.status(flags, streams.err());
-            case ENDPOINT_HASHKV -> upkeep.hashes(flags, endpoints.of(flags));
-            case COMPACTION -> upkeep.compact(flags);
-            case ALARM_LIST -> upkeep.listAlarms(flags);
-            case ALARM_DISARM -> upkeep.disarm(flags);
-            case DEFRAG -> defragment(flags, upkeep, endpoints);
+            case ENDPOINT_HASHKV -> maintenance.hashes(flags, endpoints.of(flags));
+            case COMPACTION -> maintenance.compact(flags);
+            case ALARM_LIST -> maintenance.listAlarms(flags);
+            case ALARM_DISARM -> maintenance.disarm(flags);
+            case DEFRAG -> defragment(flags, maintenance, endpoints);
             case SNAPSHOT_SAVE -> save(flags, connections, snapshots);
             case SNAPSHOT_STATUS -> snapshots.status(flags);
             case SNAPSHOT_RESTORE ->
-                    snapshots.restore(flags, verb.flags().stream().map(FlagSpec::name).toList());
+                    snapshots.restore(flags, command.flags().stream().map(FlagSpec::name).toList());
             case MOVE_LEADER -> endpoints.moveLeader(flags);
-            default -> new AccountCommands(cluster, flags, display, streams).run(verb);
+            default -> new V3AuthCommands(cluster, flags, display, streams).run(command);
         }
     }
 
-    private void mirror(Flags flags, Connections source) throws CallFailed, InterruptedException {
-        var destination = source.with(new AccessFlags(flags).toDestination(new Prompt(streams)));
+    private void mirror(ParsedFlags flags, V3Connections source) throws GrpcCallException, InterruptedException {
+        var destination = source.with(new AccessFlags(flags).toDestination(new PasswordPrompt(streams)));
         new MirrorCommand(source, destination::to, streams.out(), time).run(flags);
     }
 
     private static void defragment(
-            Flags flags, MaintenanceCommands upkeep, EndpointCommands endpoints) {
+            ParsedFlags flags, MaintenanceCommands maintenance, EndpointCommands endpoints) {
         if (flags.has("data-dir")) {
-            throw new CtlFailure(
-                    Failures.FAILED,
+            throw new CtlException(
+                    CtlErrors.FAILED,
                     "Error: only a running member defragments its files: start it and leave out"
                             + " --data-dir; it goes on serving meanwhile");
         }
-        upkeep.defragment(endpoints.of(flags));
+        maintenance.defragment(endpoints.of(flags));
     }
 
     /**
  * No timeout, since the state may be large.
  */
-    private static void save(Flags flags, Connections connections, SnapshotCommands snapshots)
-            throws CallFailed {
-        try (var patient = connections.patient()) {
-            snapshots.save(flags, patient);
+    private static void save(ParsedFlags flags, V3Connections connections, SnapshotCommands snapshots)
+            throws GrpcCallException {
+        try (var cluster = connections.withoutTimeout()) {
+            snapshots.save(flags, cluster);
         }
     }
 
-    private void get(Flags flags, KvCommands keys, GrpcCluster cluster) throws CallFailed {
+    private void get(ParsedFlags flags, V3KvCommands keys, GrpcCluster cluster) throws GrpcCallException {
         var response = keys.get(flags, display(flags));
-        boolean isPlain = flags.words().size() == 1 && !flags.isOn("from-key");
+        boolean isPlain = flags.args().size() == 1 && !flags.isOn("from-key");
         if (response.getCount() == 0 && isPlain && !environment.containsKey("ETCDCTL_API")) {
-            new OtherKeyspace(
+            new KeyspaceHint(
                             cluster.endpoints().stream().map(cluster.access()::url).toList(),
                             cluster.access().tls())
-                    .ifV2Has(flags.words().getFirst())
+                    .ifV2Has(flags.args().getFirst())
                     .ifPresent(streams.err()::println);
         }
     }
 
-    private static Flags flags(V3Verb verb, List<String> words) {
+    private static ParsedFlags flags(V3Subcommand command, List<String> args) {
         var known = new ArrayList<>(V3Flags.GLOBAL);
-        known.addAll(verb.flags());
-        var flags = new Pflags(known).parse(words);
-        return flags.withWords(flags.words().subList(verb.size(), flags.words().size()));
+        known.addAll(command.flags());
+        var flags = new Pflags(known).parse(args);
+        return flags.withArgs(flags.args().subList(command.size(), flags.args().size()));
     }
 
-    private Display display(Flags flags) {
+    private Display display(ParsedFlags flags) {
         return switch (flags.text(V3Flags.WRITE_OUT, "simple")) {
             case "simple" ->
                     new SimpleDisplay(
@@ -232,11 +232,11 @@ public final class V3Program {
             case "protobuf" -> new ProtobufDisplay(streams.out());
             case "table" -> new TableDisplay(streams.out());
             default ->
-                    throw new CtlFailure(Display.BAD_FEATURE, "Error: unsupported output format");
+                    throw new CtlException(Display.BAD_FEATURE, "Error: unsupported output format");
         };
     }
 
-    private void tellSettings(Flags flags) {
+    private void printSettings(ParsedFlags flags) {
         for (var flag : V3Flags.GLOBAL) {
             var value = flags.text(flag.name(), "");
             var shown =

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.ctl.Ran;
-import turtlelab.ctl.RealEtcd;
+import turtlelab.ctl.EtcdctlResult;
+import turtlelab.ctl.SingleEtcd;
 
 /**
  * Compares {@code -w protobuf} of Debian's etcdctl and ours on identical responses.
@@ -23,12 +23,12 @@ class ProtobufDisplayTest {
     private static final Map<String, String> V3 = Map.of("ETCDCTL_API", "3");
     private static final String TXN = "\nget a\n\n\n";
 
-    private static FullAnswers member;
+    private static FullResponseServer member;
 
     @BeforeAll
     static void start() throws IOException {
-        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
-        member = new FullAnswers();
+        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
+        member = new FullResponseServer();
     }
 
     @AfterAll
@@ -77,19 +77,19 @@ class ProtobufDisplayTest {
                 "role delete a",
             })
     void everyByteIsTheOriginals(String command) throws InterruptedException {
-        var words = words(command);
-        assertThat(Ran.ours(V3, TXN, words, ISO_8859_1))
-                .isEqualTo(Ran.debians(V3, TXN, words, ISO_8859_1));
+        var args = args(command);
+        assertThat(EtcdctlResult.ours(V3, TXN, args, ISO_8859_1))
+                .isEqualTo(EtcdctlResult.debians(V3, TXN, args, ISO_8859_1));
     }
 
     @ParameterizedTest
     @CsvSource({"lease revoke 12c, role delete a", "member promote 12c, member list"})
-    void whereTheOriginalFailsTheAnswerIsWritten(String command, String withTheSameFields) {
-        assertThat(Ran.ours(V3, "", words(command), ISO_8859_1))
-                .isEqualTo(Ran.ours(V3, "", words(withTheSameFields), ISO_8859_1));
+    void whereTheOriginalFailsTheResponseIsWritten(String command, String withTheSameFields) {
+        assertThat(EtcdctlResult.ours(V3, "", args(command), ISO_8859_1))
+                .isEqualTo(EtcdctlResult.ours(V3, "", args(withTheSameFields), ISO_8859_1));
     }
 
-    private static List<String> words(String command) {
+    private static List<String> args(String command) {
         var line = "%s -w protobuf --endpoints %s --dial-timeout 60s --command-timeout 60s";
         return List.of(line.formatted(command, member.endpoint()).split(" "));
     }

@@ -15,8 +15,8 @@ class GoFlagsTest {
                             FlagSpec.onOff("sort", ""),
                             FlagSpec.number("ttl", "")));
 
-    private static Flags parse(String... words) {
-        return FLAGS.parse(List.of(words));
+    private static ParsedFlags parse(String... args) {
+        return FLAGS.parse(List.of(args));
     }
 
     @Test
@@ -27,13 +27,13 @@ class GoFlagsTest {
     }
 
     @Test
-    void flagsMayStandAnywhereUntilTwoDashes() {
-        assertThat(parse("set", "--sort", "k", "--", "-v").words())
+    void flagsMayAppearAnywhereUntilTwoDashes() {
+        assertThat(parse("set", "--sort", "k", "--", "-v").args())
                 .containsExactly("set", "k", "-v");
     }
 
     @Test
-    void whatDoesNotFitIsToldInGosWords() {
+    void invalidFlagsGetGosMessages() {
         assertThatThrownBy(() -> parse("--bogus"))
                 .hasMessage("flag provided but not defined: -bogus");
         assertThatThrownBy(() -> parse("--ttl", "x"))
@@ -46,7 +46,7 @@ class GoFlagsTest {
         var known = new GoFlags(List.of(FlagSpec.onOff("recursive", "").or('r')));
         var flags = known.parse(List.of("exec-watch", "k", "-r", "ls", "-r", "-l"), 2);
         assertThat(flags.isOn("recursive")).isTrue();
-        assertThat(flags.words()).containsExactly("exec-watch", "k", "ls", "-r", "-l");
+        assertThat(flags.args()).containsExactly("exec-watch", "k", "ls", "-r", "-l");
     }
 
     @Test

@@ -15,8 +15,8 @@ class PflagsTest {
                             FlagSpec.onOff("interactive", "").or('i'),
                             FlagSpec.number("limit", "")));
 
-    private static Flags parse(String... words) {
-        return PFLAGS.parse(List.of(words));
+    private static ParsedFlags parse(String... args) {
+        return PFLAGS.parse(List.of(args));
     }
 
     @Test
@@ -29,10 +29,10 @@ class PflagsTest {
     }
 
     @Test
-    void flagsMayStandAnywhereUntilTwoDashes() {
+    void flagsMayAppearAnywhereUntilTwoDashes() {
         var flags = parse("get", "-i", "a", "--", "-w");
         assertThat(flags.isOn("interactive")).isTrue();
-        assertThat(flags.words()).containsExactly("get", "a", "-w");
+        assertThat(flags.args()).containsExactly("get", "a", "-w");
     }
 
     @Test
@@ -41,7 +41,7 @@ class PflagsTest {
     }
 
     @Test
-    void whatDoesNotFitIsToldInGosWords() {
+    void invalidFlagsGetGosMessages() {
         assertThatThrownBy(() -> parse("--bogus")).hasMessage("unknown flag: --bogus");
         assertThatThrownBy(() -> parse("-z")).hasMessage("unknown shorthand flag: 'z' in -z");
         assertThatThrownBy(() -> parse("--write-out"))

@@ -2,23 +2,23 @@ package turtlelab.ctl.house;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.house.Layers;
-import turtlelab.join.house.TopDown;
+import turtlelab.join.house.PackageLayers;
+import turtlelab.join.house.LayeringRules;
 
 /**
  * The allowed dependencies between the etcdctl packages.
  */
-class ArchitectureTest implements TopDown {
+class ArchitectureTest implements LayeringRules {
 
-    private static final Layers LAYERS =
-            Layers.of(
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     "turtlelab.ctl.",
                     List.of("v2", "v3"),
                     List.of("display", "process", "setting", "wire"),
                     List.of("client", "flag", "print"));
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 

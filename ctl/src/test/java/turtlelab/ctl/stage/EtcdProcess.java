@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.base.Http;
+import turtlelab.join.base.SimpleHttp;
 import turtlelab.join.base.Json;
 
 /**
@@ -87,7 +87,7 @@ public final class EtcdProcess implements AutoCloseable {
 
     private static boolean isHealthy(String url) {
         try {
-            var reply = Http.send(Http.Request.get(url + "/health"), Duration.ofSeconds(2));
+            var reply = SimpleHttp.send(SimpleHttp.Request.get(url + "/health"), Duration.ofSeconds(2));
             return Json.read(reply.body()).path("health").asBoolean(false);
         } catch (IOException _) { // not yet
             return false;

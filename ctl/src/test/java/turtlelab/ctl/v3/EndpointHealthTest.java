@@ -23,22 +23,22 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.ctl.client.GrpcCluster;
-import turtlelab.ctl.client.Patience;
+import turtlelab.ctl.client.GrpcTimeouts;
 import turtlelab.ctl.display.SimpleDisplay;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.join.base.HandClock;
-import turtlelab.join.base.Streams;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.join.base.RecordingClock;
+import turtlelab.join.base.StdStreams;
 
 /** A member that takes a second for the first request of a client, and 3 ms for every other. */
 class EndpointHealthTest {
 
     private static final String HOST = "127.9.2.6";
-    private static final Patience PATIENCE =
-            Patience.of(Duration.ofSeconds(2), Duration.ofSeconds(20));
+    private static final GrpcTimeouts TIMEOUT =
+            GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20));
 
-    private final HandClock time = new HandClock();
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final RecordingClock time = new RecordingClock();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
     private Status linearizable = Status.OK;
     private boolean isCold = true;
     private Server server;
@@ -58,24 +58,24 @@ class EndpointHealthTest {
     }
 
     private void health() throws InterruptedException {
-        var out = new PrintStream(said, true, UTF_8);
-        var streams = new Streams(InputStream.nullInputStream(), out, out);
+        var out = new PrintStream(output, true, UTF_8);
+        var streams = new StdStreams(InputStream.nullInputStream(), out, out);
         var endpoints = List.of(HOST + ":" + server.getPort());
-        try (var cluster = new GrpcCluster(endpoints, PATIENCE)) {
+        try (var cluster = new GrpcCluster(endpoints, TIMEOUT)) {
             new EndpointCommands(
-                            some -> new GrpcCluster(some, PATIENCE),
+                            some -> new GrpcCluster(some, TIMEOUT),
                             cluster,
                             new SimpleDisplay(streams, false, false),
                             time,
                             url -> url)
-                    .health(new Flags());
+                    .health(new ParsedFlags());
         }
     }
 
     @Test
-    void whatIsToldIsTheTimeOfTheRequestAndNotOfTheClientsStart() throws Exception {
+    void theReportedLatencyExcludesClientStartup() throws Exception {
         health();
-        assertThat(said.toString(UTF_8)).endsWith("committed proposal: took = 3ms\n");
+        assertThat(output.toString(UTF_8)).endsWith("committed proposal: took = 3ms\n");
     }
 
     @Test
@@ -83,9 +83,9 @@ class EndpointHealthTest {
         linearizable = Status.UNAVAILABLE.withDescription("etcdserver: no leader");
         assertThatThrownBy(this::health)
                 .isInstanceOfSatisfying(
-                        CtlFailure.class,
+                        CtlException.class,
                         failure -> assertThat(failure.text()).contains("unhealthy cluster"));
-        assertThat(said.toString(UTF_8))
+        assertThat(output.toString(UTF_8))
                 .endsWith("is unhealthy: failed to commit proposal: etcdserver: no leader\n");
     }
 

@@ -13,16 +13,16 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.Ran;
-import turtlelab.ctl.RealEtcd;
+import turtlelab.ctl.EtcdctlResult;
+import turtlelab.ctl.SingleEtcd;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.tls.TestAuthority;
+import turtlelab.join.tls.TestCa;
 
 /** Endpoints that are Unix sockets, in both APIs. */
 class UnixEndpointsTest {
-    private static final Map<String, String> PATIENT_V3 =
+    private static final Map<String, String> V3_LONG_TIMEOUT =
             Map.of(
                     "ETCDCTL_API",
                     "3",
@@ -35,8 +35,8 @@ class UnixEndpointsTest {
 
     @Test
     void bothApisReachARealEtcdAtItsSockets() throws Exception {
-        assumeTrue(RealEtcd.isInstalled(), "skipped: no etcd (apt install etcd-server)");
-        var own = new TestAuthority(folder.resolve("certs")).issue("root", "localhost");
+        assumeTrue(SingleEtcd.isInstalled(), "skipped: no etcd (apt install etcd-server)");
+        var own = new TestCa(folder.resolve("certs")).issue("root", "localhost");
         var plain = "--endpoints=unix://%s/gone,unix://%s/pond:1".formatted(folder, folder);
         var secure = "--endpoints=unixs://" + folder.resolve("pond:2");
         try (var _ = etcd("--cert-file=" + own.certificate(), "--key-file=" + own.key())) {
@@ -46,16 +46,16 @@ class UnixEndpointsTest {
                                     Duration.ofMillis(50),
                                     () -> v2(plain, "set", "a", "ä").exitCode() == 0))
                     .isTrue();
-            assertThat(v2(secure, "--ca-file=" + own.authorities(), "get", "a").out())
+            assertThat(v2(secure, "--ca-file=" + own.caFile(), "get", "a").out())
                     .isEqualTo("ä\n");
             assertThat(v2(plain, "watch", "--after-index=1", "a").out()).isEqualTo("ä\n");
             assertThat(v2(secure, "get", "a").err()).contains("x509");
-            assertThat(Ran.ours(PATIENT_V3, plain, "put", "a", "b").out()).isEqualTo("OK\n");
+            assertThat(EtcdctlResult.ours(V3_LONG_TIMEOUT, plain, "put", "a", "b").out()).isEqualTo("OK\n");
             assertThat(
-                            Ran.ours(
-                                            PATIENT_V3,
+                            EtcdctlResult.ours(
+                                            V3_LONG_TIMEOUT,
                                             secure,
-                                            "--cacert=" + own.authorities(),
+                                            "--cacert=" + own.caFile(),
                                             "get",
                                             "a")
                                     .out())
@@ -64,7 +64,7 @@ class UnixEndpointsTest {
     }
 
     @Test
-    void aSocketThatIsMissingOrSilentIsToldSo() throws Exception {
+    void aMissingOrUnresponsiveSocketIsReported() throws Exception {
         var file = folder.resolve("silent");
         var endpoint = "--endpoints=unix://" + file;
         assertThat(v2(endpoint, "get", "a").err())
@@ -76,10 +76,10 @@ class UnixEndpointsTest {
         }
     }
 
-    private static Ran v2(String... words) {
+    private static EtcdctlResult v2(String... args) {
         var all = new ArrayList<>(List.of("--no-sync", "--timeout=20s", "--total-timeout=30s"));
-        all.addAll(List.of(words));
-        return Ran.ours(Map.of("ETCDCTL_API", "2"), "", all);
+        all.addAll(List.of(args));
+        return EtcdctlResult.ours(Map.of("ETCDCTL_API", "2"), "", all);
     }
 
     /** etcd 3.4 has its sockets only in its working folder. */

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.Shell;
 
 /**
@@ -22,19 +22,19 @@ public interface Driver {
  */
     String name();
 
-    Set<Capability> capabilities();
+    Set<DriverCapability> capabilities();
 
     /**
  * The node's address and paths, whether or not it exists yet. Has no side effects.
  */
-    Place place(NodeSpec node);
+    NodeLocation location(NodeSpec node);
 
     /**
  * Creates the resources of all given nodes; existing ones are left unchanged.
- * @param told receives progress messages during slow steps
- * @throws turtlelab.drivers.exec.LabFailure if this host cannot create them
+ * @param progress receives progress messages during slow steps
+ * @throws turtlelab.drivers.exec.LabException if this host cannot create them
  */
-    void create(List<NodeSpec> nodes, Consumer<String> told);
+    void create(List<NodeSpec> nodes, Consumer<String> progress);
 
     /**
  * Removes the nodes with all data and logs; their daemons must have been stopped.
@@ -50,21 +50,21 @@ public interface Driver {
  * Starts the node's daemon, which outlives labctl. Must not be called while it is running.
  * @param daemon the command; if the daemon is preinstalled, only its environment is used
  */
-    void launch(NodeSpec node, Command daemon);
+    void launch(NodeSpec node, ShellCommand daemon);
 
     /**
  * The node's daemon, if it is running and is the process that we launched.
- * @throws MachineLost if the node's machine is unreachable
+ * @throws MachineLostException if the node's machine is unreachable
  */
     Optional<NodeProcess> process(NodeSpec node);
 
     /**
  * Whether the node is provisioned and running.
- * @throws MachineLost if the node's machine is unreachable
+ * @throws MachineLostException if the node's machine is unreachable
  */
-    default Standing standing(NodeSpec node) {
-        var look = Command.of("test", "-e", place(node).stamp().toString());
-        return new Standing(shell(node).run(look).succeeded(), process(node));
+    default NodeState nodeState(NodeSpec node) {
+        var probe = ShellCommand.of("test", "-e", location(node).stamp().toString());
+        return new NodeState(shell(node).run(probe).succeeded(), process(node));
     }
 
     /**
@@ -72,9 +72,9 @@ public interface Driver {
      *
      * @param signal such as {@code TERM}
      */
-    default Output signal(NodeSpec node, NodeProcess daemon, String signal) {
+    default ShellOutput signal(NodeSpec node, NodeProcess daemon, String signal) {
         var kill = "kill -%s %d".formatted(signal, daemon.pid());
-        return shell(node).run(Command.of("/bin/sh", "-c", kill));
+        return shell(node).run(ShellCommand.of("/bin/sh", "-c", kill));
     }
 
     /** A socket of this process that can be bound to the node's address. */
@@ -90,8 +90,8 @@ public interface Driver {
     }
 
     /** {@code HOST:PORT} at which this machine reaches that port of the node. */
-    default String reach(NodeSpec node, int port) {
-        return place(node).address() + ":" + port;
+    default String endpoint(NodeSpec node, int port) {
+        return location(node).address() + ":" + port;
     }
 
     /** The address at which forwarded ports arrive in the node's machine, if it is behind NAT. */
@@ -100,38 +100,38 @@ public interface Driver {
     }
 
     /** The command, for {@link #shell}, that writes the last lines of the daemon's log. */
-    default Command log(NodeSpec node, int lines, boolean follow) {
-        var file = place(node).log().toString();
+    default ShellCommand log(NodeSpec node, int lines, boolean follow) {
+        var file = location(node).log().toString();
         return follow
-                ? Command.of("tail", "-n", String.valueOf(lines), "-F", file)
-                : Command.of("tail", "-n", String.valueOf(lines), file);
+                ? ShellCommand.of("tail", "-n", String.valueOf(lines), "-F", file)
+                : ShellCommand.of("tail", "-n", String.valueOf(lines), file);
     }
 
     /**
  * Whether there are nodes created outside labctl that it can adopt.
  */
-    default boolean findsNodes() {
+    default boolean hasExternalNodes() {
         return false;
     }
 
     /**
  * How long to wait for a node's response before treating it as unreachable.
  */
-    default Duration patience() {
+    default Duration requestTimeout() {
         return Duration.ofSeconds(2);
     }
 
     /**
  * Whether a node's address stays reserved for it even while its daemon is not running.
  */
-    default boolean keepsAddresses() {
+    default boolean reservesAddresses() {
         return false;
     }
 
     /**
  * Whether the daemon is installed on the nodes' machines; otherwise the host's is launched.
  */
-    default boolean carriesTheDaemon() {
+    default boolean hasInstalledDaemon() {
         return false;
     }
 }

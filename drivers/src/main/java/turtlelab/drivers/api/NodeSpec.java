@@ -31,11 +31,11 @@ public record NodeSpec(
 
     private static void checkAddress(String name, String address) {
         var parts = address.split("\\.", -1);
-        boolean right = parts.length == 4;
+        boolean valid = parts.length == 4;
         for (var part : parts) {
-            right = right && BYTE.matcher(part).matches() && Integer.parseInt(part) <= 255;
+            valid = valid && BYTE.matcher(part).matches() && Integer.parseInt(part) <= 255;
         }
-        if (!right) {
+        if (!valid) {
             throw new IllegalArgumentException(
                     "node %s: '%s' is not an IPv4 address".formatted(name, address));
         }

@@ -8,16 +8,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Tools;
-import turtlelab.drivers.cloud.Signature.Credentials;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.drivers.exec.Tree;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.cloud.AwsSigner.Credentials;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.drivers.machine.SshShell;
-import turtlelab.drivers.machine.Unit;
+import turtlelab.drivers.machine.SystemdUnit;
 import turtlelab.join.base.Clock;
 
 /**
@@ -30,47 +30,47 @@ public final class CloudDriver implements MachineDriver {
     private static final String NO_PUBLIC_ADDRESS =
             "it has no public address. Unless this machine is in its network: `labctl down`, then"
                     + " public-address: true in cloud.yaml";
-    private static final String SHUT_OUT =
+    private static final String SSH_HINT =
             "check user and key-file in cloud.yaml, and allow port 22 from here in its security groups";
 
     private final Path state;
-    private final Unit unit;
-    private final Profile profile;
-    private final Fleet fleet;
+    private final SystemdUnit unit;
+    private final CloudProfile profile;
+    private final InstanceFleet fleet;
     private final String ssh;
 
     /**
  * The last known instance of each node; addresses do not change while an instance runs.
  */
-    private final Map<String, Instance> running = new ConcurrentHashMap<>();
+    private final Map<String, Ec2Instance> running = new ConcurrentHashMap<>();
 
     /**
  * Creates the driver for the lab with this state directory.
  */
     public CloudDriver(Path state) {
-        this(state, System.getenv(), new Ec2.Clocks(InstantSource.system(), Clock.SYSTEM));
+        this(state, System.getenv(), new Ec2Client.Clocks(InstantSource.system(), Clock.SYSTEM));
     }
 
     /**
  * Takes programs and credentials from the given environment.
  */
-    CloudDriver(Path state, Map<String, String> environment, Ec2.Clocks clocks) {
+    CloudDriver(Path state, Map<String, String> environment, Ec2Client.Clocks clocks) {
         this.state = state.toAbsolutePath().normalize();
-        this.unit = new Unit(this.state);
-        this.profile = Profile.near(this.state);
-        var ec2 = new Ec2(profile, Credentials.in(environment), clocks);
-        this.fleet = new Fleet(ec2, new Orders(this.state, profile.api()), clocks);
-        this.ssh = Tools.find(environment, "ssh");
+        this.unit = new SystemdUnit(this.state);
+        this.profile = CloudProfile.loadNearest(this.state);
+        var ec2 = new Ec2Client(profile, Credentials.from(environment), clocks);
+        this.fleet = new InstanceFleet(ec2, new LaunchRequestStore(this.state, profile.api()), clocks);
+        this.ssh = HostTools.find(environment, "ssh");
     }
 
     /**
  * Returns a requirement that this host does not meet, if any.
  */
-    public static Optional<String> lacking(Map<String, String> environment) {
-        var credentials = Credentials.in(environment);
+    public static Optional<String> unmetRequirement(Map<String, String> environment) {
+        var credentials = Credentials.from(environment);
         return credentials.id().isEmpty() || credentials.secret().isEmpty()
                 ? Optional.of("no AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: set them")
-                : Tools.lacking(environment, "ssh");
+                : HostTools.findMissing(environment, "ssh");
     }
 
     @Override
@@ -79,7 +79,7 @@ public final class CloudDriver implements MachineDriver {
     }
 
     @Override
-    public Unit unit() {
+    public SystemdUnit unit() {
         return unit;
     }
 
@@ -87,36 +87,36 @@ public final class CloudDriver implements MachineDriver {
  * Launches the missing instances, then waits until each is running and reachable.
  */
     @Override
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
         nodes.forEach(profile::checkAddress);
-        var boots = nodes.stream().map(node -> new Boot(fleet, node, told)).toList();
-        boots.forEach(Boot::order);
-        for (var boot : boots) {
-            var node = boot.node();
-            var instance = boot.awaitRunning();
+        var launchers = nodes.stream().map(node -> new InstanceLauncher(fleet, node, progress)).toList();
+        launchers.forEach(InstanceLauncher::request);
+        for (var launcher : launchers) {
+            var node = launcher.node();
+            var instance = launcher.awaitRunning();
             running.put(node.name(), instance);
-            told.accept("%s: %s runs at %s".formatted(node.name(), instance.id(), node.vm()));
+            progress.accept("%s: %s runs at %s".formatted(node.name(), instance.id(), node.vm()));
             if (instance.publicAddress().isEmpty() && profile.publicAddress().isEmpty()) {
-                told.accept(node.name() + ": " + NO_PUBLIC_ADDRESS);
+                progress.accept(node.name() + ": " + NO_PUBLIC_ADDRESS);
             }
             awaitShell(node, instance);
         }
     }
 
-    private void awaitShell(NodeSpec node, Instance instance) {
-        if (!fleet.await(Boot.LIMIT, () -> answers(node))) {
-            var cause = instance.publicAddress().isEmpty() ? NO_PUBLIC_ADDRESS : SHUT_OUT;
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+    private void awaitShell(NodeSpec node, Ec2Instance instance) {
+        if (!fleet.await(InstanceLauncher.TIMEOUT, () -> isReachable(node))) {
+            var cause = instance.publicAddress().isEmpty() ? NO_PUBLIC_ADDRESS : SSH_HINT;
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "%s is not reachable over ssh as %s after %d s: %s"
-                            .formatted(node.name(), profile.user(), Boot.LIMIT.toSeconds(), cause));
+                            .formatted(node.name(), profile.user(), InstanceLauncher.TIMEOUT.toSeconds(), cause));
         }
     }
 
-    private boolean answers(NodeSpec node) {
+    private boolean isReachable(NodeSpec node) {
         try {
-            return shell(node).run(Command.of("true")).succeeded();
-        } catch (MachineLost _) {
+            return shell(node).run(ShellCommand.of("true")).succeeded();
+        } catch (MachineLostException _) {
             return false;
         }
     }
@@ -126,30 +126,30 @@ public final class CloudDriver implements MachineDriver {
  */
     @Override
     public void destroy(List<NodeSpec> nodes) {
-        if (!fleet.orders().haveBegun()) {
+        if (!fleet.requests().exists()) {
             return;
         }
-        fleet.end(nodes);
+        fleet.terminate(nodes);
         for (var node : nodes) {
             running.remove(node.name());
-            unit.forgetLog(node);
+            unit.deleteLog(node);
         }
-        if (fleet.orders().all().isEmpty()) {
-            Tree.remove(knownHosts());
-            fleet.orders().forget();
+        if (fleet.requests().all().isEmpty()) {
+            FileTree.remove(knownHosts());
+            fleet.requests().delete();
         }
     }
 
     @Override
-    public List<String> access(NodeSpec node) {
+    public List<String> sshArgs(NodeSpec node) {
         var instance =
                 instance(node)
                         .orElseThrow(
                                 () ->
-                                        new MachineLost(
+                                        new MachineLostException(
                                                 "no instance of %s is running: `labctl up` creates it"
                                                         .formatted(node.name())));
-        var words =
+        var args =
                 new ArrayList<>(
                         List.of(
                                 ssh,
@@ -161,22 +161,22 @@ public final class CloudDriver implements MachineDriver {
                                 "-l",
                                 profile.user()));
         if (!profile.keyFile().isEmpty()) {
-            words.addAll(List.of("-oIdentitiesOnly=yes", "-i", profile.keyFile()));
+            args.addAll(List.of("-oIdentitiesOnly=yes", "-i", profile.keyFile()));
         }
-        words.addAll(List.of(instance.address(), "--"));
-        return words;
+        args.addAll(List.of(instance.address(), "--"));
+        return args;
     }
 
     @Override
-    public String reach(NodeSpec node, int port) {
-        return instance(node).map(Instance::address).orElse(node.vm()) + ":" + port;
+    public String endpoint(NodeSpec node, int port) {
+        return instance(node).map(Ec2Instance::address).orElse(node.vm()) + ":" + port;
     }
 
-    private Optional<Instance> instance(NodeSpec node) {
-        if (!running.containsKey(node.name()) && fleet.orders().haveBegun()) {
-            fleet.look(List.of(node)).stream()
+    private Optional<Ec2Instance> instance(NodeSpec node) {
+        if (!running.containsKey(node.name()) && fleet.requests().exists()) {
+            fleet.refresh(List.of(node)).stream()
                     .flatMap(it -> it.instance().stream())
-                    .filter(Instance::runs)
+                    .filter(Ec2Instance::isRunning)
                     .forEach(it -> running.put(node.name(), it));
         }
         return Optional.ofNullable(running.get(node.name()));

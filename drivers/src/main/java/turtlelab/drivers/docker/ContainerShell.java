@@ -5,46 +5,46 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.Shell;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * A shell for a node in a container. The node's files are bind-mounted at their host paths, so labctl's own commands run on the host, even if the container is stopped. Only attached user commands run inside.
  */
-record ContainerShell(Containers containers, String container) implements Shell {
+record ContainerShell(ContainerCli cli, String container) implements Shell {
 
-    private static final Shell HERE = new LocalShell(Duration.ofSeconds(30));
+    private static final Shell HOST = new LocalShell(Duration.ofSeconds(30));
 
     @Override
-    public Output run(Command command) {
-        return HERE.run(command);
+    public ShellOutput run(ShellCommand command) {
+        return HOST.run(command);
     }
 
     @Override
-    public Output stream(Command command, Consumer<String> line) throws InterruptedException {
-        return HERE.stream(command, line);
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
+        return HOST.stream(command, line);
     }
 
     @Override
-    public int follow(Command command, Consumer<String> line) throws InterruptedException {
-        return HERE.follow(command, line);
+    public int follow(ShellCommand command, Consumer<String> line) throws InterruptedException {
+        return HOST.follow(command, line);
     }
 
     @Override
-    public int attach(Command command, Streams streams) throws InterruptedException {
-        var words = new ArrayList<>(List.of("exec", "--interactive"));
+    public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
+        var args = new ArrayList<>(List.of("exec", "--interactive"));
         command.environment()
-                .forEach((key, value) -> words.addAll(List.of("--env", key + "=" + value)));
-        words.add(container);
-        words.addAll(command.words());
-        return HERE.attach(containers.command(words), streams);
+                .forEach((key, value) -> args.addAll(List.of("--env", key + "=" + value)));
+        args.add(container);
+        args.addAll(command.args());
+        return HOST.attach(cli.command(args), streams);
     }
 
     @Override
     public void write(Path file, String text) {
-        HERE.write(file, text);
+        HOST.write(file, text);
     }
 }

@@ -8,17 +8,17 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import turtlelab.drivers.api.Capability;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Place;
-import turtlelab.drivers.api.Register;
-import turtlelab.drivers.api.Tools;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.api.ResourceFile;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.PrefixShell;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.local.HostProcesses;
@@ -32,14 +32,14 @@ public final class DockerDriver implements Driver {
 
     private static final String IMAGE = "localhost/turtlelab/turtled";
     private static final long KIB = 1024;
-    private static final String LOOK = "{{.State.Running}} {{.State.Paused}} {{.State.Pid}}";
+    private static final String STATE_FORMAT = "{{.State.Running}} {{.State.Paused}} {{.State.Pid}}";
 
     private final Map<String, String> environment;
     private final Path state;
-    private final Register register;
-    private final String newName = Register.newName();
+    private final ResourceFile resources;
+    private final String newName = ResourceFile.newName();
     private final HostProcesses folders;
-    private final Shell here = new LocalShell(Duration.ofSeconds(10));
+    private final Shell host = new LocalShell(Duration.ofSeconds(10));
 
     /**
  * Creates the driver for the lab with this state directory.
@@ -54,29 +54,29 @@ public final class DockerDriver implements Driver {
     DockerDriver(Path state, Map<String, String> environment) {
         this.environment = environment;
         this.state = state.toAbsolutePath().normalize();
-        this.register = new Register(this.state.resolve("containers"));
+        this.resources = new ResourceFile(this.state.resolve("containers"));
         this.folders = new HostProcesses(state);
     }
 
     /**
  * Returns a requirement that this host does not meet, with its fix.
  */
-    public static Optional<String> lacking(Map<String, String> environment) {
-        return Containers.lacking(environment);
+    public static Optional<String> unmetRequirement(Map<String, String> environment) {
+        return ContainerCli.unmetRequirement(environment);
     }
 
     /**
  * The lab's recorded runtime; empty if no container was ever created.
  */
-    private Optional<Yard> recorded() {
-        return Yard.parse(register.lines(), environment);
+    private Optional<ContainerRuntime> recorded() {
+        return ContainerRuntime.parse(resources.lines(), environment);
     }
 
     /**
  * The recorded runtime, or else the one a new lab would use.
  */
-    private Yard yard() {
-        return recorded().orElseGet(() -> Yard.of(environment, newName));
+    private ContainerRuntime runtime() {
+        return recorded().orElseGet(() -> ContainerRuntime.of(environment, newName));
     }
 
     @Override
@@ -85,13 +85,13 @@ public final class DockerDriver implements Driver {
     }
 
     @Override
-    public Set<Capability> capabilities() {
+    public Set<DriverCapability> capabilities() {
         boolean mayEnter =
                 "root".equals(System.getProperty("user.name"))
-                        && Tools.lacking(environment, "nft", "nsenter").isEmpty();
+                        && HostTools.findMissing(environment, "nft", "nsenter").isEmpty();
         return mayEnter
-                ? Set.of(Capability.KILL, Capability.PAUSE, Capability.FIREWALL)
-                : Set.of(Capability.KILL, Capability.PAUSE);
+                ? Set.of(DriverCapability.KILL, DriverCapability.PAUSE, DriverCapability.FIREWALL)
+                : Set.of(DriverCapability.KILL, DriverCapability.PAUSE);
     }
 
     /**
@@ -103,12 +103,12 @@ public final class DockerDriver implements Driver {
                 .map(
                         it -> {
                             // If containers run in a VM, this PID belongs to an unrelated host process.
-                            var words = "/proc/%d/cmdline".formatted(it.pid());
-                            here.expect(
-                                    Command.of(
-                                            "grep", "-qF", place(node).conf().toString(), words));
+                            var args = "/proc/%d/cmdline".formatted(it.pid());
+                            host.expect(
+                                    ShellCommand.of(
+                                            "grep", "-qF", location(node).conf().toString(), args));
                             return new PrefixShell(
-                                    here,
+                                    host,
                                     List.of(
                                             "nsenter",
                                             "--net",
@@ -119,62 +119,62 @@ public final class DockerDriver implements Driver {
     }
 
     @Override
-    public Place place(NodeSpec node) {
-        return folders.place(node, node.vm(), List.of("localhost"));
+    public NodeLocation location(NodeSpec node) {
+        return folders.location(node, node.vm(), List.of("localhost"));
     }
 
     @Override
-    public String reach(NodeSpec node, int port) {
-        return recorded().map(Yard::hosting).orElse(Hosting.DIRECT).address(node) + ":" + port;
+    public String endpoint(NodeSpec node, int port) {
+        return recorded().map(ContainerRuntime::mode).orElse(ContainerMode.DIRECT).address(node) + ":" + port;
     }
 
     @Override
-    public boolean carriesTheDaemon() {
+    public boolean hasInstalledDaemon() {
         return true;
     }
 
     @Override
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
-        checkImage(yard().containers());
-        var network = Network.of(nodes);
-        register.locked(() -> register.write(yard().lines()));
-        var yard = yard();
-        network.make(yard, state.toString());
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
+        checkImage(runtime().cli());
+        var network = ContainerNetwork.of(nodes);
+        resources.locked(() -> resources.write(runtime().lines()));
+        var runtime = runtime();
+        network.create(runtime, state.toString());
         for (var node : nodes) {
             folders.create(node);
-            if (!yard.has(node) && yard.hosting().canMake(place(node).conf())) {
-                yard.containers().expect(creation(yard, node, network.name()));
+            if (!runtime.has(node) && runtime.mode().canCreate(location(node).conf())) {
+                runtime.cli().expect(createArgs(runtime, node, network.name()));
             }
         }
     }
 
-    private static void checkImage(Containers containers) {
-        if (containers.look("image", IMAGE, "{{.Os}}").isEmpty()) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
+    private static void checkImage(ContainerCli cli) {
+        if (cli.inspect("image", IMAGE, "{{.Os}}").isEmpty()) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
                     "%s has no image %s: run packaging/container, which makes it"
-                            .formatted(containers.program(), IMAGE));
+                            .formatted(cli.program(), IMAGE));
         }
     }
 
-    private List<String> creation(Yard yard, NodeSpec node, String network) {
+    private List<String> createArgs(ContainerRuntime runtime, NodeSpec node, String network) {
         var home = folders.home(node).toString();
-        var words = new ArrayList<>(List.of("create", "--name", yard.container(node)));
-        words.addAll(List.of("--label", yard.label(), "--hostname", node.name()));
-        words.addAll(List.of("--network", network, "--ip", node.vm()));
+        var args = new ArrayList<>(List.of("create", "--name", runtime.container(node)));
+        args.addAll(List.of("--label", runtime.label(), "--hostname", node.name()));
+        args.addAll(List.of("--network", network, "--ip", node.vm()));
         // Z relabels the directory; without it SELinux denies the container access.
-        words.addAll(List.of("--volume", home + ":" + home + ":Z", "--user", user()));
-        words.addAll(yard.hosting().flags(node, place(node).conf()));
-        words.addAll(List.of("--stop-timeout", "10", IMAGE));
-        words.addAll(List.of("/bin/sh", "-c", daemon(node)));
-        return words;
+        args.addAll(List.of("--volume", home + ":" + home + ":Z", "--user", user()));
+        args.addAll(runtime.mode().flags(node, location(node).conf()));
+        args.addAll(List.of("--stop-timeout", "10", IMAGE));
+        args.addAll(List.of("/bin/sh", "-c", daemon(node)));
+        return args;
     }
 
     /** Its environment is a file, since a container's own is fixed when it is created. */
     private String daemon(NodeSpec node) {
-        var turtled = Command.of("turtled", "--env-file", place(node).conf().toString());
+        var turtled = ShellCommand.of("turtled", "--env-file", location(node).conf().toString());
         return "set -a && . %s && exec %s"
-                .formatted(Command.of(environment(node).toString()).shown(), turtled.shown());
+                .formatted(ShellCommand.of(environment(node).toString()).commandLine(), turtled.commandLine());
     }
 
     private Path environment(NodeSpec node) {
@@ -185,44 +185,44 @@ public final class DockerDriver implements Driver {
  * The UID and GID of labctl, so that it can delete the files that the daemon writes.
  */
     private String user() {
-        var ask = Command.of("/bin/sh", "-c", "echo \"$(id -u):$(id -g)\"");
-        return here.expect(ask).strip();
+        var command = ShellCommand.of("/bin/sh", "-c", "echo \"$(id -u):$(id -g)\"");
+        return host.expect(command).strip();
     }
 
     @Override
     public void destroy(List<NodeSpec> nodes) {
-        var yard = recorded();
-        if (yard.isPresent() && yard.get().remove(nodes, environment)) {
-            register.forget();
+        var runtime = recorded();
+        if (runtime.isPresent() && runtime.get().remove(nodes, environment)) {
+            resources.delete();
         }
         nodes.forEach(folders::destroy);
     }
 
     @Override
     public Shell shell(NodeSpec node) {
-        var yard = yard();
-        return new ContainerShell(yard.containers(), yard.container(node));
+        var runtime = runtime();
+        return new ContainerShell(runtime.cli(), runtime.container(node));
     }
 
     /**
  * The container has a fixed command, and reads its environment from the node's directory.
  */
     @Override
-    public void launch(NodeSpec node, Command daemon) {
-        here.write(environment(node), daemon.environmentLines());
-        settleIn(node);
-        var yard = yard();
-        yard.containers().expect(List.of("start", yard.container(node)));
+    public void launch(NodeSpec node, ShellCommand daemon) {
+        host.write(environment(node), daemon.environmentLines());
+        ensureContainer(node);
+        var runtime = runtime();
+        runtime.cli().expect(List.of("start", runtime.container(node)));
     }
 
     /**
  * Recreates the container of a moved lab, whose mount is stale, or creates one for a copied lab.
  */
-    private synchronized void settleIn(NodeSpec node) {
-        var yard = yard();
-        if (!yard.hasAt(node, folders.home(node))) {
-            if (yard.has(node)) {
-                yard.containers().expect(List.of("rm", "--force", yard.container(node)));
+    private synchronized void ensureContainer(NodeSpec node) {
+        var runtime = runtime();
+        if (!runtime.hasMount(node, folders.home(node))) {
+            if (runtime.has(node)) {
+                runtime.cli().expect(List.of("rm", "--force", runtime.container(node)));
             }
             create(List.of(node), _ -> {});
         }
@@ -231,28 +231,28 @@ public final class DockerDriver implements Driver {
     @Override
     public Optional<NodeProcess> process(NodeSpec node) {
         return recorded()
-                .flatMap(it -> it.containers().look("container", it.container(node), LOOK))
+                .flatMap(it -> it.cli().inspect("container", it.container(node), STATE_FORMAT))
                 .flatMap(DockerDriver::parse)
-                .map(it -> new NodeProcess(it.pid(), it.paused(), resident(it.pid())));
+                .map(it -> new NodeProcess(it.pid(), it.paused(), residentBytes(it.pid())));
     }
 
     /**
  * The RSS in bytes if containers are processes of this host; otherwise 0.
  */
-    private long resident(long pid) {
-        var look = here.run(Command.of("grep", "VmRSS:", "/proc/%d/status".formatted(pid)));
-        var kilobytes = look.out().replaceAll("[^0-9]", "");
+    private long residentBytes(long pid) {
+        var output = host.run(ShellCommand.of("grep", "VmRSS:", "/proc/%d/status".formatted(pid)));
+        var kilobytes = output.out().replaceAll("[^0-9]", "");
         return kilobytes.isEmpty() ? 0 : Long.parseLong(kilobytes) * KIB;
     }
 
     /**
  * Parses {@code RUNNING PAUSED PID}.
  */
-    static Optional<NodeProcess> parse(String look) {
-        var words = look.split(" ", -1);
-        boolean paused = words[1].equals("true");
-        return words[0].equals("true") || paused
-                ? Optional.of(new NodeProcess(Long.parseLong(words[2]), paused, 0))
+    static Optional<NodeProcess> parse(String output) {
+        var args = output.split(" ", -1);
+        boolean paused = args[1].equals("true");
+        return args[0].equals("true") || paused
+                ? Optional.of(new NodeProcess(Long.parseLong(args[2]), paused, 0))
                 : Optional.empty();
     }
 
@@ -260,20 +260,20 @@ public final class DockerDriver implements Driver {
  * Pausing freezes the container: a daemon that is PID 1 may ignore SIGSTOP.
  */
     @Override
-    public Output signal(NodeSpec node, NodeProcess daemon, String signal) {
-        var yard = yard();
-        var containers = yard.containers();
-        var container = yard.container(node);
+    public ShellOutput signal(NodeSpec node, NodeProcess daemon, String signal) {
+        var runtime = runtime();
+        var cli = runtime.cli();
+        var container = runtime.container(node);
         return switch (signal) {
-            case "STOP" -> containers.run("pause", container);
+            case "STOP" -> cli.run("pause", container);
             case "CONT" ->
                     daemon.paused() // unpausing a running container is an error
-                            ? containers.run("unpause", container)
-                            : new Output(0, "", "");
+                            ? cli.run("unpause", container)
+                            : new ShellOutput(0, "", "");
             default -> {
-                var killed = containers.run("kill", "--signal", signal, container);
+                var killed = cli.run("kill", "--signal", signal, container);
                 if (daemon.paused()) { // a frozen process does not handle signals
-                    containers.run("unpause", container);
+                    cli.run("unpause", container);
                 }
                 yield killed;
             }
@@ -281,15 +281,15 @@ public final class DockerDriver implements Driver {
     }
 
     @Override
-    public Command log(NodeSpec node, int lines, boolean follow) {
-        var words = new ArrayList<>(List.of("logs", "--tail", String.valueOf(lines)));
+    public ShellCommand log(NodeSpec node, int lines, boolean follow) {
+        var args = new ArrayList<>(List.of("logs", "--tail", String.valueOf(lines)));
         if (follow) {
-            words.add("--follow");
+            args.add("--follow");
         }
-        var yard = yard();
-        words.add(yard.container(node));
+        var runtime = runtime();
+        args.add(runtime.container(node));
         // The daemon logs to stderr.
-        var shown = yard.containers().command(words).shown();
-        return Command.of("/bin/sh", "-c", "exec " + shown + " 2>&1");
+        var shown = runtime.cli().command(args).commandLine();
+        return ShellCommand.of("/bin/sh", "-c", "exec " + shown + " 2>&1");
     }
 }

@@ -6,81 +6,81 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import turtlelab.join.base.Streams;
-import turtlelab.join.text.WholeFile;
+import turtlelab.join.base.StdStreams;
+import turtlelab.join.text.AtomicFile;
 
 /**
  * A thread-safe shell that runs commands on this host.
  */
 public final class LocalShell implements Shell {
 
-    private static final Path NOTHING = Path.of("/dev/null");
+    private static final Path DEV_NULL = Path.of("/dev/null");
 
-    private final Duration limit;
+    private final Duration timeout;
 
     /**
  * Creates a shell whose {@link #run} has this timeout.
  */
-    public LocalShell(Duration limit) {
-        this.limit = limit;
+    public LocalShell(Duration timeout) {
+        this.timeout = timeout;
     }
 
     @Override
-    public Output run(Command command) {
-        var process = start(command, builder(command).redirectInput(NOTHING.toFile()));
+    public ShellOutput run(ShellCommand command) {
+        var process = start(command, builder(command).redirectInput(DEV_NULL.toFile()));
         try {
-            var reading = new Reading(command, process);
-            var out = reading.whole(process.getInputStream());
-            var err = reading.whole(process.getErrorStream());
-            if (!process.waitFor(limit.toMillis(), TimeUnit.MILLISECONDS)) {
-                throw new CommandFailed(command, "did not end within " + limit.toSeconds() + " s");
+            var reader = new ProcessOutputReader(command, process);
+            var out = reader.readAll(process.getInputStream());
+            var err = reader.readAll(process.getErrorStream());
+            if (!process.waitFor(timeout.toMillis(), TimeUnit.MILLISECONDS)) {
+                throw new CommandFailedException(command, "did not end within " + timeout.toSeconds() + " s");
             }
-            return new Output(process.exitValue(), reading.text(out), reading.text(err));
+            return new ShellOutput(process.exitValue(), reader.await(out), reader.await(err));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new CommandFailed(command, "interrupted");
+            throw new CommandFailedException(command, "interrupted");
         } finally {
             process.destroyForcibly();
         }
     }
 
     @Override
-    public Output stream(Command command, Consumer<String> line) throws InterruptedException {
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return stream(command, builder(command), line);
     }
 
     @Override
-    public int follow(Command command, Consumer<String> line) throws InterruptedException {
+    public int follow(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return stream(command, builder(command).redirectErrorStream(true), line).exitCode();
     }
 
-    private static Output stream(Command command, ProcessBuilder builder, Consumer<String> line)
+    private static ShellOutput stream(ShellCommand command, ProcessBuilder builder, Consumer<String> line)
             throws InterruptedException {
-        var process = start(command, builder.redirectInput(NOTHING.toFile()));
+        var process = start(command, builder.redirectInput(DEV_NULL.toFile()));
         try {
-            var reading = new Reading(command, process);
-            var out = reading.lines(process.getInputStream(), line);
-            var err = reading.whole(process.getErrorStream());
+            var reader = new ProcessOutputReader(command, process);
+            var out = reader.lines(process.getInputStream(), line);
+            var err = reader.readAll(process.getErrorStream());
             int exit = process.waitFor();
-            return new Output(exit, reading.text(out), reading.text(err));
+            return new ShellOutput(exit, reader.await(out), reader.await(err));
         } finally {
             process.destroyForcibly();
         }
     }
 
     @Override
-    public int attach(Command command, Streams streams) throws InterruptedException {
-        if (streams.areOfProcess()) {
+    public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
+        if (streams.areInheritable()) {
             return start(command, builder(command).inheritIO()).waitFor();
         }
-        var process = start(command, builder(command).redirectInput(NOTHING.toFile()));
+        var process = start(command, builder(command).redirectInput(DEV_NULL.toFile()));
         try {
-            var reading = new Reading(command, process);
-            var out = reading.copy(process.getInputStream(), streams.out());
-            var err = reading.copy(process.getErrorStream(), streams.err());
+            var reader = new ProcessOutputReader(command, process);
+            var out = reader.copy(process.getInputStream(), streams.out());
+            var err = reader.copy(process.getErrorStream(), streams.err());
             int exit = process.waitFor();
-            reading.text(out);
-            reading.text(err);
+            reader.await(out);
+            reader.await(err);
             return exit;
         } finally {
             process.destroyForcibly();
@@ -89,11 +89,11 @@ public final class LocalShell implements Shell {
 
     @Override
     public void write(Path file, String text) {
-        WholeFile.write(file, text);
+        AtomicFile.write(file, text);
     }
 
-    private static ProcessBuilder builder(Command command) {
-        var builder = new ProcessBuilder(command.words());
+    private static ProcessBuilder builder(ShellCommand command) {
+        var builder = new ProcessBuilder(command.args());
         builder.environment().putAll(command.environment());
         var folder = command.folder();
         if (folder != null) {
@@ -102,11 +102,11 @@ public final class LocalShell implements Shell {
         return builder.redirectOutput(Redirect.PIPE);
     }
 
-    private static Process start(Command command, ProcessBuilder builder) {
+    private static Process start(ShellCommand command, ProcessBuilder builder) {
         try {
             return builder.start();
         } catch (IOException e) {
-            throw new CommandFailed(command, String.valueOf(e.getMessage()));
+            throw new CommandFailedException(command, String.valueOf(e.getMessage()));
         }
     }
 }

@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * A shell that prefixes every command, for example to enter a namespace. File writes go to the underlying shell unchanged.
@@ -16,22 +16,22 @@ public record PrefixShell(Shell shell, List<String> prefix) implements Shell {
     }
 
     @Override
-    public Output run(Command command) {
+    public ShellOutput run(ShellCommand command) {
         return shell.run(prefixed(command));
     }
 
     @Override
-    public Output stream(Command command, Consumer<String> line) throws InterruptedException {
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return shell.stream(prefixed(command), line);
     }
 
     @Override
-    public int follow(Command command, Consumer<String> line) throws InterruptedException {
+    public int follow(ShellCommand command, Consumer<String> line) throws InterruptedException {
         return shell.follow(prefixed(command), line);
     }
 
     @Override
-    public int attach(Command command, Streams streams) throws InterruptedException {
+    public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
         return shell.attach(prefixed(command), streams);
     }
 
@@ -40,9 +40,9 @@ public record PrefixShell(Shell shell, List<String> prefix) implements Shell {
         shell.write(file, text);
     }
 
-    private Command prefixed(Command command) {
-        var words = new ArrayList<>(prefix);
-        words.addAll(command.words());
-        return new Command(words, command.environment(), command.folder());
+    private ShellCommand prefixed(ShellCommand command) {
+        var args = new ArrayList<>(prefix);
+        args.addAll(command.args());
+        return new ShellCommand(args, command.environment(), command.folder());
     }
 }

@@ -6,8 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Place;
-import turtlelab.drivers.exec.Tree;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.exec.FileTree;
 
 /**
  * The file layout for daemons on this host: one directory per node in the lab's state directory.
@@ -26,9 +26,9 @@ public final class HostProcesses {
     /**
  * The node's location, with all files in its directory.
  */
-    public Place place(NodeSpec node, String address, List<String> alsoListensOn) {
+    public NodeLocation location(NodeSpec node, String address, List<String> alsoListensOn) {
         var home = home(node);
-        return new Place(
+        return new NodeLocation(
                 address,
                 alsoListensOn,
                 home.resolve("turtled.conf"),
@@ -59,13 +59,13 @@ public final class HostProcesses {
 
     /** Removes the node's folder with everything in it. */
     public void destroy(NodeSpec node) {
-        Tree.remove(home(node));
+        FileTree.remove(home(node));
     }
 
     /**
  * The node's daemon, whether or not it is running.
  */
-    public Detached daemon(NodeSpec node) {
-        return new Detached(home(node), log(node));
+    public DetachedProcess daemon(NodeSpec node) {
+        return new DetachedProcess(home(node), log(node));
     }
 }

@@ -6,12 +6,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import turtlelab.drivers.api.Capability;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Place;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 
@@ -38,20 +38,20 @@ public final class LocalDriver implements Driver {
     }
 
     @Override
-    public Set<Capability> capabilities() {
-        return Set.of(Capability.KILL, Capability.PAUSE, Capability.RELAY);
+    public Set<DriverCapability> capabilities() {
+        return Set.of(DriverCapability.KILL, DriverCapability.PAUSE, DriverCapability.RELAY);
     }
 
     /**
  * Omits "localhost": only one node could bind it with the standard port.
  */
     @Override
-    public Place place(NodeSpec node) {
-        return processes.place(node, node.local(), List.of());
+    public NodeLocation location(NodeSpec node) {
+        return processes.location(node, node.local(), List.of());
     }
 
     @Override
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
         nodes.forEach(processes::create);
     }
 
@@ -66,7 +66,7 @@ public final class LocalDriver implements Driver {
     }
 
     @Override
-    public void launch(NodeSpec node, Command daemon) {
+    public void launch(NodeSpec node, ShellCommand daemon) {
         processes.daemon(node).launch(List.of(), daemon);
     }
 

@@ -19,21 +19,21 @@ public record PidFile(Path path) {
     /**
  * The number of fields in a record written by the parent.
  */
-    private static final int NUMBERED = 23;
+    private static final int FIELD_COUNT = 23;
 
     /**
  * A shell script that records its own process in $0, then execs "$@".
  */
-    private static final String RECORD_AND_BECOME =
+    private static final String RECORD_AND_EXEC =
             "{ [ -e /proc/$$/stat ] && cat /proc/$$/stat >\"$0.own\" && mv \"$0.own\" \"$0\"; }"
                     + " 2>/dev/null; exec \"$@\"";
 
     /**
  * Wraps a command so that it records itself in this file before it runs.
  */
-    public List<String> recorded(List<String> words) {
-        var all = new ArrayList<>(List.of("/bin/sh", "-c", RECORD_AND_BECOME, path.toString()));
-        all.addAll(words);
+    public List<String> wrap(List<String> tokens) {
+        var all = new ArrayList<>(List.of("/bin/sh", "-c", RECORD_AND_EXEC, path.toString()));
+        all.addAll(tokens);
         return all;
     }
 
@@ -53,7 +53,7 @@ public record PidFile(Path path) {
     /**
  * Deletes the file.
  */
-    public void forget() {
+    public void delete() {
         try {
             Files.deleteIfExists(path);
         } catch (IOException e) {
@@ -64,13 +64,13 @@ public record PidFile(Path path) {
     /**
  * Formats the record that the parent writes, which is available immediately and needs no {@code /proc}. It ends with the directory's inode number, which differs in a copy.
  */
-    static String of(ProcessIdentity process, Path folder) throws IOException {
+    static String format(ProcessIdentity process, Path folder) throws IOException {
         var unused = " 0".repeat(18);
         return "%d (daemon) S%s %d %s%n"
-                .formatted(process.pid(), unused, process.startTicks(), number(folder));
+                .formatted(process.pid(), unused, process.startTicks(), inode(folder));
     }
 
-    private static String number(Path folder) throws IOException {
+    private static String inode(Path folder) throws IOException {
         return String.valueOf(Files.getAttribute(folder, "unix:ino"));
     }
 
@@ -79,9 +79,9 @@ public record PidFile(Path path) {
  */
     boolean isCopied() {
         try {
-            var words = Files.readString(path).strip().split(" ", -1);
-            return words.length == NUMBERED
-                    && !words[NUMBERED - 1].equals(number(path.resolveSibling(".")));
+            var tokens = Files.readString(path).strip().split(" ", -1);
+            return tokens.length == FIELD_COUNT
+                    && !tokens[FIELD_COUNT - 1].equals(inode(path.resolveSibling(".")));
         } catch (IOException _) { // deleted concurrently
             return false;
         }

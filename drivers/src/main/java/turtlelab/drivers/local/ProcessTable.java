@@ -9,7 +9,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import turtlelab.drivers.api.NodeProcess;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.local.ProcessIdentity.Stat;
 
@@ -24,49 +24,49 @@ final class ProcessTable {
         this.proc = proc;
     }
 
-    private boolean isOfLinux() {
+    private boolean hasProcFs() {
         return Files.exists(proc.resolve("self/stat"));
     }
 
     /**
  * The process that currently has this PID.
  */
-    Optional<Stat> look(long pid) {
-        return isOfLinux() ? lookInProc(pid) : ProcessHandle.of(pid).flatMap(ProcessTable::stat);
+    Optional<Stat> lookup(long pid) {
+        return hasProcFs() ? readProcStat(pid) : ProcessHandle.of(pid).flatMap(ProcessTable::stat);
     }
 
     /**
  * The process with exactly this identity, if it is alive.
  */
     Optional<NodeProcess> find(ProcessIdentity identity) {
-        return look(identity.pid())
+        return lookup(identity.pid())
                 .filter(stat -> stat.identity().equals(identity) && stat.isAlive())
                 .flatMap(
                         stat ->
-                                isOfLinux()
+                                hasProcFs()
                                         ? Optional.of(
                                                 new NodeProcess(
                                                         identity.pid(),
                                                         stat.isPaused(),
-                                                        resident(identity)))
-                                        : askPs(identity.pid()));
+                                                        residentBytes(identity)))
+                                        : queryPs(identity.pid()));
     }
 
     /** Java knows neither whether a process is paused or a zombie, nor its memory. */
-    private static Optional<NodeProcess> askPs(long pid) {
-        var ask = Command.of("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid));
-        var words = new LocalShell(Duration.ofSeconds(10)).run(ask).out().strip().split(" +", -1);
-        return words.length < 2 || words[0].startsWith("Z")
+    private static Optional<NodeProcess> queryPs(long pid) {
+        var command = ShellCommand.of("ps", "-o", "state=", "-o", "rss=", "-p", String.valueOf(pid));
+        var fields = new LocalShell(Duration.ofSeconds(10)).run(command).out().strip().split(" +", -1);
+        return fields.length < 2 || fields[0].startsWith("Z")
                 ? Optional.empty()
                 : Optional.of(
                         new NodeProcess(
-                                pid, words[0].startsWith("T"), Long.parseLong(words[1]) * 1024));
+                                pid, fields[0].startsWith("T"), Long.parseLong(fields[1]) * 1024));
     }
 
     /**
  * Whether a process runs in this directory, even if it was moved; a copy does not match. A starting JVM briefly changes its working directory, so its log file is checked too. True if the OS does not expose either.
  */
-    boolean livesIn(long pid, Path folder, Path log) {
+    boolean runsIn(long pid, Path folder, Path log) {
         var process = proc.resolve(String.valueOf(pid));
         try {
             return Files.isSameFile(process.resolve("cwd"), folder)
@@ -76,7 +76,7 @@ final class ProcessTable {
         }
     }
 
-    private Optional<Stat> lookInProc(long pid) {
+    private Optional<Stat> readProcStat(long pid) {
         try {
             return ProcessIdentity.parse(Files.readString(proc.resolve(pid + "/stat")));
         } catch (IOException _) { // it does not exist, or has just exited
@@ -91,7 +91,7 @@ final class ProcessTable {
                 .map(identity -> new Stat(identity, process.isAlive() ? 'S' : 'Z', 1));
     }
 
-    private long resident(ProcessIdentity identity) {
+    private long residentBytes(ProcessIdentity identity) {
         try {
             var status = Files.readString(proc.resolve(identity.pid() + "/status"), ISO_8859_1);
             var size = RESIDENT.matcher(status);

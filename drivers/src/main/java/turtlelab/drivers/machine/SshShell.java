@@ -10,36 +10,36 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import turtlelab.drivers.api.MachineLost;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.CommandFailed;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.Shell;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
- * A shell that runs commands as root on a virtual machine over OpenSSH. Throws {@link MachineLost} if the machine does not respond within seconds.
- * @param access the {@code ssh} command line up to the remote command
+ * A shell that runs commands as root on a virtual machine over OpenSSH. Throws {@link MachineLostException} if the machine does not respond within seconds.
+ * @param sshArgs the {@code ssh} command line up to the remote command
  */
-public record SshShell(String machine, Supplier<List<String>> access) implements Shell {
+public record SshShell(String machine, Supplier<List<String>> sshArgs) implements Shell {
 
-    private static final Shell HERE = new LocalShell(Duration.ofMinutes(2));
+    private static final Shell HOST = new LocalShell(Duration.ofMinutes(2));
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(1);
     private static final int SSH_FAILED = 255;
     private static final int LAST_LINES = 3;
 
     @Override
-    public Output run(Command command) {
-        return answered(HERE.run(remote(command)));
+    public ShellOutput run(ShellCommand command) {
+        return checkConnected(HOST.run(remote(command)));
     }
 
     @Override
-    public Output stream(Command command, Consumer<String> line) throws InterruptedException {
-        return answered(HERE.stream(remote(command), line));
+    public ShellOutput stream(ShellCommand command, Consumer<String> line) throws InterruptedException {
+        return checkConnected(HOST.stream(remote(command), line));
     }
 
-    private Output answered(Output output) {
+    private ShellOutput checkConnected(ShellOutput output) {
         if (output.exitCode() == SSH_FAILED) {
             throw lost(output.err());
         }
@@ -47,13 +47,13 @@ public record SshShell(String machine, Supplier<List<String>> access) implements
     }
 
     @Override
-    public int follow(Command command, Consumer<String> line) throws InterruptedException {
-        return HERE.follow(remote(command), line);
+    public int follow(ShellCommand command, Consumer<String> line) throws InterruptedException {
+        return HOST.follow(remote(command), line);
     }
 
     @Override
-    public int attach(Command command, Streams streams) throws InterruptedException {
-        return HERE.attach(remote(command), streams);
+    public int attach(ShellCommand command, StdStreams streams) throws InterruptedException {
+        return HOST.attach(remote(command), streams);
     }
 
     @Override
@@ -63,25 +63,25 @@ public record SshShell(String machine, Supplier<List<String>> access) implements
         var script =
                 "echo %s | base64 -d >%s && chmod 0644 %s && mv -f %s %s"
                         .formatted(encoded, fresh, fresh, fresh, file);
-        expect(Command.of("/bin/sh", "-c", script));
+        expect(ShellCommand.of("/bin/sh", "-c", script));
     }
 
     /** Runs the command with a file of this host as its standard input. */
-    public void upload(Path file, Command reader) {
-        var words =
+    public void upload(Path file, ShellCommand reader) {
+        var args =
                 new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" <\"$0\"", file.toString()));
-        words.addAll(remote(reader).words());
-        var output = answered(new LocalShell(UPLOAD_TIMEOUT).run(Command.of(words)));
+        args.addAll(remote(reader).args());
+        var output = checkConnected(new LocalShell(UPLOAD_TIMEOUT).run(ShellCommand.of(args)));
         if (!output.succeeded()) {
-            throw new CommandFailed(reader, output);
+            throw new CommandFailedException(reader, output);
         }
     }
 
     /**
  * Starts the command with piped input and output; the caller destroys the process.
  */
-    public Process open(Command command) throws IOException {
-        return new ProcessBuilder(remote(command).words())
+    public Process open(ShellCommand command) throws IOException {
+        return new ProcessBuilder(remote(command).args())
                 .redirectError(ProcessBuilder.Redirect.DISCARD)
                 .start();
     }
@@ -95,22 +95,22 @@ public record SshShell(String machine, Supplier<List<String>> access) implements
         return "-o%s=\"%s\"".formatted(name, escaped);
     }
 
-    private Command remote(Command command) {
-        var words = new ArrayList<>(List.of("sudo", "-n"));
+    private ShellCommand remote(ShellCommand command) {
+        var args = new ArrayList<>(List.of("sudo", "-n"));
         if (!command.environment().isEmpty()) {
-            words.add("env");
-            command.environment().forEach((key, value) -> words.add(key + "=" + value));
+            args.add("env");
+            command.environment().forEach((key, value) -> args.add(key + "=" + value));
         }
-        words.addAll(command.words());
-        var all = new ArrayList<>(access.get());
-        all.add(Command.of(words).shown());
-        return Command.of(all);
+        args.addAll(command.args());
+        var all = new ArrayList<>(sshArgs.get());
+        all.add(ShellCommand.of(args).commandLine());
+        return ShellCommand.of(all);
     }
 
-    private MachineLost lost(String why) {
+    private MachineLostException lost(String why) {
         var lines = why.strip().lines().toList();
         var last = lines.subList(Math.max(0, lines.size() - LAST_LINES), lines.size());
-        return new MachineLost(
+        return new MachineLostException(
                 "the machine %s does not answer over ssh (%s): `labctl up` boots it again"
                         .formatted(machine, String.join(" ", last)));
     }

@@ -9,15 +9,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import turtlelab.drivers.api.Capability;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Place;
-import turtlelab.drivers.api.Tools;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.PrefixShell;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.local.HostProcesses;
@@ -30,7 +30,7 @@ public final class NetnsDriver implements Driver {
     public static final String NAME = "netns";
 
     private final HostProcesses processes;
-    private final Lan lan;
+    private final NamespaceLan lan;
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
 
     /**
@@ -38,7 +38,7 @@ public final class NetnsDriver implements Driver {
  */
     public NetnsDriver(Path state) {
         this.processes = new HostProcesses(state);
-        this.lan = new Lan(state.toAbsolutePath().normalize());
+        this.lan = new NamespaceLan(state.toAbsolutePath().normalize());
     }
 
     @Override
@@ -47,15 +47,15 @@ public final class NetnsDriver implements Driver {
     }
 
     @Override
-    public Set<Capability> capabilities() {
-        return Tools.lacking(System.getenv(), "nft").isEmpty()
-                ? EnumSet.complementOf(EnumSet.of(Capability.NETEM))
-                : Set.of(Capability.KILL, Capability.PAUSE, Capability.RELAY);
+    public Set<DriverCapability> capabilities() {
+        return HostTools.findMissing(System.getenv(), "nft").isEmpty()
+                ? EnumSet.complementOf(EnumSet.of(DriverCapability.NETEM))
+                : Set.of(DriverCapability.KILL, DriverCapability.PAUSE, DriverCapability.RELAY);
     }
 
     @Override
     public ServerSocketChannel socket(NodeSpec node) throws IOException {
-        return Inside.socket(lan.file(node));
+        return NamespaceSockets.socket(lan.file(node));
     }
 
     @Override
@@ -64,12 +64,12 @@ public final class NetnsDriver implements Driver {
     }
 
     @Override
-    public Place place(NodeSpec node) {
-        return processes.place(node, node.vm(), List.of("localhost"));
+    public NodeLocation location(NodeSpec node) {
+        return processes.location(node, node.vm(), List.of("localhost"));
     }
 
     @Override
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
         lan.join(nodes);
         nodes.forEach(processes::create);
     }
@@ -89,12 +89,12 @@ public final class NetnsDriver implements Driver {
  * Signals from the host, which works even if the namespace's name was deleted.
  */
     @Override
-    public Output signal(NodeSpec node, NodeProcess daemon, String signal) {
-        return shell.run(Command.of("/bin/sh", "-c", "kill -" + signal + " " + daemon.pid()));
+    public ShellOutput signal(NodeSpec node, NodeProcess daemon, String signal) {
+        return shell.run(ShellCommand.of("/bin/sh", "-c", "kill -" + signal + " " + daemon.pid()));
     }
 
     @Override
-    public void launch(NodeSpec node, Command daemon) {
+    public void launch(NodeSpec node, ShellCommand daemon) {
         processes.daemon(node).launch(lan.enter(node), daemon);
     }
 

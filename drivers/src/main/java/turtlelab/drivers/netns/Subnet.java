@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 
 /**
  * The /24 subnet that the nodes and the host share.
@@ -17,22 +17,22 @@ import turtlelab.drivers.exec.LabFailure;
  */
 record Subnet(String prefix, String gateway) {
 
-    private static final int LENGTH = 24;
+    private static final int PREFIX_LENGTH = 24;
 
     /**
      * The network of these nodes.
      *
-     * @throws LabFailure when they are not on one
+     * @throws LabException when they are not on one
      */
     static Subnet of(List<NodeSpec> nodes) {
         var addresses = nodes.stream().map(NodeSpec::vm).toList();
         var prefix = prefixOf(addresses.getFirst());
         for (var node : nodes) {
             if (!prefixOf(node.vm()).equals(prefix)) {
-                throw new LabFailure(
-                        LabFailure.Kind.CONFIGURATION,
+                throw new LabException(
+                        LabException.Kind.CONFIGURATION,
                         "%s: vm address %s is not on the network %s0/%d of the others"
-                                .formatted(node.name(), node.vm(), prefix, LENGTH));
+                                .formatted(node.name(), node.vm(), prefix, PREFIX_LENGTH));
             }
         }
         return new Subnet(prefix, addresses.contains(prefix + 1) ? prefix + 254 : prefix + 1);
@@ -45,27 +45,27 @@ record Subnet(String prefix, String gateway) {
     /**
  * The address in CIDR notation, for {@code ip}.
  */
-    String withLength(String address) {
-        return address + "/" + LENGTH;
+    String cidr(String address) {
+        return address + "/" + PREFIX_LENGTH;
     }
 
     /**
  * Checks that no interface of the host has an address in this subnet.
- * @throws LabFailure naming the interface that has one
+ * @throws LabException naming the interface that has one
  */
     void checkUnused() {
-        var taken = linkOnIt();
+        var taken = conflictingLink();
         if (taken.isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED,
+            throw new LabException(
+                    LabException.Kind.REFUSED,
                     ("this machine is on %s0/%d already, by its link %s: choose other vm addresses"
                          + " in lab.yaml, take down the lab that has it, or run labctl in a network"
                          + " namespace (nsenter --net=/run/netns/NAME labctl …)")
-                            .formatted(prefix, LENGTH, taken.get()));
+                            .formatted(prefix, PREFIX_LENGTH, taken.get()));
         }
     }
 
-    private Optional<String> linkOnIt() {
+    private Optional<String> conflictingLink() {
         try {
             return all(NetworkInterface.getNetworkInterfaces())
                     .filter(
@@ -79,7 +79,7 @@ record Subnet(String prefix, String gateway) {
         }
     }
 
-    private static <T> Stream<T> all(Enumeration<T> things) {
-        return Collections.list(things).stream();
+    private static <T> Stream<T> all(Enumeration<T> items) {
+        return Collections.list(items).stream();
     }
 }

@@ -15,9 +15,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.drivers.machine.SshShell;
@@ -32,7 +32,7 @@ final class SshAccess {
     /**
  * A socket path is limited to 107 bytes, of which OpenSSH needs 17 while creating it.
  */
-    private static final int LONGEST_SOCKET = 90;
+    private static final int MAX_SOCKET_PATH = 90;
 
     private final Path state;
     private final VagrantFolder machines;
@@ -55,22 +55,22 @@ final class SshAccess {
 
     /**
  * The {@code ssh} command line up to the remote command.
- * @throws MachineLost if the machine is not running
+ * @throws MachineLostException if the machine is not running
  */
-    List<String> words(NodeSpec node) {
-        askAbout(node);
+    List<String> args(NodeSpec node) {
+        ensureConfig(node);
         if (config(node).isEmpty()) {
-            throw new MachineLost(
+            throw new MachineLostException(
                     "the machine %s does not run: `labctl up` boots it".formatted(node.name()));
         }
-        var words = program(node);
-        words.addAll(List.of(node.name(), "--"));
-        return words;
+        var args = program(node);
+        args.addAll(List.of(node.name(), "--"));
+        return args;
     }
 
     private List<String> program(NodeSpec node) {
-        var words = new ArrayList<>(List.of(ssh, "-F", file(node).toString()));
-        words.addAll(
+        var args = new ArrayList<>(List.of(ssh, "-F", file(node).toString()));
+        args.addAll(
                 List.of(
                         "-oBatchMode=yes",
                         "-oConnectTimeout=15",
@@ -78,34 +78,34 @@ final class SshAccess {
                         "-oServerAliveCountMax=3"));
         var socket = state.resolve("ssh-" + node.name());
         if (socket.toString().getBytes(UTF_8).length
-                <= LONGEST_SOCKET) { // one handshake for many calls
+                <= MAX_SOCKET_PATH) { // one handshake for many calls
             makeFolder(); // without it OpenSSH exits instead of falling back
-            words.addAll(
+            args.addAll(
                     List.of(
                             "-oControlMaster=auto",
                             "-oControlPersist=60",
                             SshShell.pathOption("ControlPath", socket)));
         }
-        return words;
+        return args;
     }
 
     /**
  * Closes the shared control connection.
  */
-    void hangUp(NodeSpec node) {
+    void disconnect(NodeSpec node) {
         if (!config(node).isEmpty()) {
-            var words = program(node);
-            words.addAll(List.of("-O", "exit", node.name()));
-            shell.run(Command.of(words));
+            var args = program(node);
+            args.addAll(List.of("-O", "exit", node.name()));
+            shell.run(ShellCommand.of(args));
         }
     }
 
     /**
  * Discards the cached output of vagrant.
  */
-    void forget() {
+    void clearCache() {
         try {
-            Files.deleteIfExists(answer());
+            Files.deleteIfExists(cacheFile());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -114,15 +114,15 @@ final class SshAccess {
     /**
  * Queries vagrant once per machine, even with concurrent callers.
  */
-    private synchronized void askAbout(NodeSpec node) {
+    private synchronized void ensureConfig(NodeSpec node) {
         if (!config(node).isEmpty()) {
             return;
         }
-        var said = vagrant.apply(node);
+        var output = vagrant.apply(node);
         makeFolder();
         try {
             Files.writeString(
-                    answer(), said + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+                    cacheFile(), output + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -136,7 +136,7 @@ final class SshAccess {
         }
     }
 
-    private Path answer() {
+    private Path cacheFile() {
         return state.resolve(FILE);
     }
 
@@ -148,14 +148,14 @@ final class SshAccess {
         return machines.machine(node)
                 .map(it -> it.resolve(FILE))
                 .filter(Files::exists)
-                .orElse(answer());
+                .orElse(cacheFile());
     }
 
     /**
      * {@code HOST:PORT} of the node's port. Where this machine is not on the nodes' network (the
      * internal networks of VirtualBox are closed), the Vagrantfile has forwarded the port.
      */
-    String reach(NodeSpec node, int port) {
+    String endpoint(NodeSpec node, int port) {
         return machines.endpoint(node, port).orElseGet(() -> defaultEndpoint(node, port));
     }
 

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.drivers.machine.Unit;
+import turtlelab.drivers.machine.SystemdUnit;
 
 /**
  * A driver that runs nodes as virtual machines, defined and provisioned by the Vagrantfile next to {@code lab.yaml}. The daemon is the systemd unit {@code turtled}, which only labctl starts. Machines created by a plain {@code vagrant up} are adopted.
@@ -28,8 +28,8 @@ public final class VagrantDriver implements MachineDriver {
  */
     private final String guestProvider;
 
-    private final Unit unit;
-    private final Vagrant vagrant;
+    private final SystemdUnit unit;
+    private final VagrantCli vagrant;
 
     /**
  * Creates the driver for the Vagrantfile next to this state directory.
@@ -44,8 +44,8 @@ public final class VagrantDriver implements MachineDriver {
     VagrantDriver(Path state, Map<String, String> environment) {
         var folder = state.toAbsolutePath().normalize();
         this.guestProvider = environment.getOrDefault("LAB_PROVIDER", "");
-        this.unit = new Unit(folder);
-        this.vagrant = new Vagrant(folder, environment);
+        this.unit = new SystemdUnit(folder);
+        this.vagrant = new VagrantCli(folder, environment);
     }
 
     @Override
@@ -54,12 +54,12 @@ public final class VagrantDriver implements MachineDriver {
     }
 
     @Override
-    public Unit unit() {
+    public SystemdUnit unit() {
         return unit;
     }
 
     @Override
-    public boolean findsNodes() {
+    public boolean hasExternalNodes() {
         return vagrant.hasMachines();
     }
 
@@ -67,24 +67,24 @@ public final class VagrantDriver implements MachineDriver {
  * Skips a machine that lacks only its settings: booting again takes minutes.
  */
     @Override
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
-        var missing = nodes.stream().filter(node -> !isThere(node)).toList();
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
+        var missing = nodes.stream().filter(node -> !isBootstrapped(node)).toList();
         if (!missing.isEmpty()) {
-            vagrant.up(missing, told);
+            vagrant.up(missing, progress);
         }
     }
 
     /**
  * Whether {@code bootstrap/} has set up the machine's programs, host names and address.
  */
-    private boolean isThere(NodeSpec node) {
-        var look =
+    private boolean isBootstrapped(NodeSpec node) {
+        var probe =
                 "test -x /usr/bin/turtled && grep -q ' %s # turtlelab$' /etc/hosts"
                         + " && ip -o -4 addr | grep -q ' inet %s/'";
-        var command = Command.of("/bin/sh", "-c", look.formatted(node.name(), node.vm()));
+        var command = ShellCommand.of("/bin/sh", "-c", probe.formatted(node.name(), node.vm()));
         try {
             return vagrant.hasMachines() && shell(node).run(command).succeeded();
-        } catch (MachineLost _) {
+        } catch (MachineLostException _) {
             return false;
         }
     }
@@ -92,17 +92,17 @@ public final class VagrantDriver implements MachineDriver {
     @Override
     public void destroy(List<NodeSpec> nodes) {
         vagrant.destroy(nodes);
-        nodes.forEach(unit::forgetLog);
+        nodes.forEach(unit::deleteLog);
     }
 
     @Override
-    public List<String> access(NodeSpec node) {
-        return vagrant.ssh().words(node);
+    public List<String> sshArgs(NodeSpec node) {
+        return vagrant.ssh().args(node);
     }
 
     @Override
-    public String reach(NodeSpec node, int port) {
-        return vagrant.ssh().reach(node, port);
+    public String endpoint(NodeSpec node, int port) {
+        return vagrant.ssh().endpoint(node, port);
     }
 
     @Override

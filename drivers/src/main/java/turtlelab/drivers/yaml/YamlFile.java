@@ -7,10 +7,10 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import java.nio.file.Path;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.SavedText;
-import turtlelab.join.yaml.Mistake;
-import turtlelab.join.yaml.TreeReader;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.DecodedText;
+import turtlelab.join.yaml.YamlLineException;
+import turtlelab.join.yaml.YamlTreeReader;
 import turtlelab.join.yaml.YamlTree;
 
 /**
@@ -21,7 +21,7 @@ public final class YamlFile {
     /**
  * Rejects unknown keys by default.
  */
-    private static final JsonMapper FORMS =
+    private static final JsonMapper MAPPER =
             JsonMapper.builder().enable(MapperFeature.ACCEPT_CASE_INSENSITIVE_ENUMS).build();
 
     private final String name;
@@ -34,24 +34,24 @@ public final class YamlFile {
 
     /**
  * Reads a file.
- * @throws LabFailure if it is unreadable or not valid YAML
+ * @throws LabException if it is unreadable or not valid YAML
  */
     public static YamlFile read(Path file) {
         try {
-            return of(file.toString(), SavedText.read(file));
-        } catch (SavedText.Unreadable e) {
-            throw new LabFailure(LabFailure.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+            return of(file.toString(), DecodedText.read(file));
+        } catch (DecodedText.UnreadableException e) {
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
         }
     }
 
     /**
  * Like {@link #read}, from a text; the name is used in messages.
  */
-    public static YamlFile of(String name, SavedText text) {
+    public static YamlFile of(String name, DecodedText text) {
         try {
-            return new YamlFile(name, TreeReader.read(text, TreeReader.Aliases.REFUSED));
-        } catch (Mistake e) {
-            throw wrong(name, e.line(), String.valueOf(e.getMessage()), e);
+            return new YamlFile(name, YamlTreeReader.read(text, YamlTreeReader.Aliases.REFUSED));
+        } catch (YamlLineException e) {
+            throw configError(name, e.line(), String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -59,7 +59,7 @@ public final class YamlFile {
  * Expands a value's shorthand before the file is bound with {@link #as}.
  * @param change may throw an {@link IllegalArgumentException} that describes the error
  */
-    public YamlFile writtenOut(String key, UnaryOperator<JsonNode> change) {
+    public YamlFile expand(String key, UnaryOperator<JsonNode> change) {
         var value = tree.root().get(key);
         if (value == null || value.isNull()) {
             return this;
@@ -68,30 +68,30 @@ public final class YamlFile {
             tree.root().set(key, change.apply(value));
             return this;
         } catch (IllegalArgumentException e) {
-            throw wrong(name, tree.lineOf(key), key + ": " + e.getMessage(), e);
+            throw configError(name, tree.lineOf(key), key + ": " + e.getMessage(), e);
         }
     }
 
     /**
  * Binds the file to a class and converts the result.
- * @param form declares the allowed keys
- * @param meaning may throw an {@link IllegalArgumentException} that begins with the key: {@code heap: 'lots' is not a size}
- * @throws LabFailure on unknown keys or invalid values
+ * @param schema declares the allowed keys
+ * @param converter may throw an {@link IllegalArgumentException} that begins with the key: {@code heap: 'lots' is not a size}
+ * @throws LabException on unknown keys or invalid values
  */
-    public <F, T> T as(Class<F> form, Function<F, T> meaning) {
+    public <F, T> T as(Class<F> schema, Function<F, T> converter) {
         try {
-            return meaning.apply(FORMS.treeToValue(tree.root(), form));
+            return converter.apply(MAPPER.treeToValue(tree.root(), schema));
         } catch (JsonProcessingException e) {
-            var misfit = Misfit.of(e);
-            throw wrong(name, tree.lineOf(misfit.place()), misfit.what(), e);
+            var error = YamlBindingError.of(e);
+            throw configError(name, tree.lineOf(error.keyPath()), error.message(), e);
         } catch (IllegalArgumentException e) {
-            var what = String.valueOf(e.getMessage());
-            throw wrong(name, tree.lineOf(what.replaceFirst("(?s): .*", "")), what, e);
+            var message = String.valueOf(e.getMessage());
+            throw configError(name, tree.lineOf(message.replaceFirst("(?s): .*", "")), message, e);
         }
     }
 
-    private static LabFailure wrong(String name, int line, String what, Exception e) {
-        var place = line <= 0 ? name : name + ":" + line;
-        return new LabFailure(LabFailure.Kind.CONFIGURATION, place + ": " + what, e);
+    private static LabException configError(String name, int line, String message, Exception e) {
+        var location = line <= 0 ? name : name + ":" + line;
+        return new LabException(LabException.Kind.CONFIGURATION, location + ": " + message, e);
     }
 }

@@ -17,7 +17,7 @@ class NodeSpecTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"127.0.0", "127.0.0.256", "127.0.0.x", "localhost", "127.0.0.1.1"})
-    void whatIsNoAddressIsRefused(String address) {
+    void anInvalidAddressIsRefused(String address) {
         assertThatThrownBy(() -> new NodeSpec("turtle1", address, "10.1.1.1"))
                 .hasMessageContaining("'" + address + "' is not an IPv4 address");
     }

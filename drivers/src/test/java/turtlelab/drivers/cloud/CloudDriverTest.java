@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.HandClock;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.RecordingClock;
 
 /**
  * Tests against an in-memory cloud and a fake ssh that records its arguments.
@@ -38,7 +38,7 @@ class CloudDriverTest {
     @TempDir Path folder;
     @TempDir Path bin;
     private final List<String> told = new ArrayList<>();
-    private final HandClock time = new HandClock();
+    private final RecordingClock time = new RecordingClock();
     private FakeEc2 cloud;
 
     @BeforeEach
@@ -85,11 +85,11 @@ class CloudDriverTest {
         return new CloudDriver(
                 folder.resolve(".lab"),
                 environment,
-                new Ec2.Clocks(() -> START.plusNanos(time.nanos()), time));
+                new Ec2Client.Clocks(() -> START.plusNanos(time.nanos()), time));
     }
 
     @Test
-    void eachNodeIsOrderedOnceWithTheWholeProfileAndWaitedForUntilItLetsUsIn() throws IOException {
+    void eachNodeIsLaunchedOnceWithTheFullProfileAndAwaitedUntilSshWorks() throws IOException {
         driver().create(List.of(ONE, TWO), told::add);
         driver().create(List.of(ONE, TWO), told::add); // idempotent
         assertThat(cloud.states()).containsExactly("etcd-1 running", "etcd-2 running");
@@ -109,20 +109,20 @@ class CloudDriverTest {
         assertThat(Files.readString(bin.resolve("commands")))
                 .contains("-l ec2-user -oIdentitiesOnly=yes -i /keys/lab.pem 10.9.0.11 -- sudo");
         assertThat(told).contains("etcd-2: i-0002 runs at 10.9.0.12");
-        assertThat(driver().place(TWO).address()).isEqualTo("10.9.0.12");
+        assertThat(driver().location(TWO).address()).isEqualTo("10.9.0.12");
     }
 
     @Test
-    void whoHasAPublicAddressIsReachedThere() throws IOException {
+    void aPublicAddressIsUsedIfPresent() throws IOException {
         profile("public-address: true");
         var driver = driver();
         driver.create(List.of(ONE), told::add);
-        assertThat(driver.reach(ONE, 2379)).isEqualTo("192.0.2.80:2379");
+        assertThat(driver.endpoint(ONE, 2379)).isEqualTo("192.0.2.80:2379");
         assertThat(Files.readString(bin.resolve("commands"))).contains(" 192.0.2.80 -- ");
     }
 
     @Test
-    void whatWasOrderedByAKilledLabctlIsFoundByItsTagAndEnded() {
+    void instancesOfAKilledLabctlAreFoundByTagAndTerminated() {
         driver().create(List.of(ONE, TWO), told::add);
         driver().destroy(List.of(ONE));
         assertThat(cloud.states()).containsExactly("etcd-1 terminated", "etcd-2 running");
@@ -145,7 +145,7 @@ class CloudDriverTest {
     }
 
     @Test
-    void aBusyCloudIsAskedAgainAndARefusalIsToldInItsWords() {
+    void throttledCallsAreRetriedAndApiErrorsAreReported() {
         cloud.busy = 3;
         driver().create(List.of(ONE), told::add);
         assertThat(cloud.states()).containsExactly("etcd-1 running");
@@ -161,14 +161,14 @@ class CloudDriverTest {
     }
 
     @Test
-    void anInstanceThatDiesWhileItBootsIsToldWithTheReason() {
+    void aBootFailureIsReportedWithItsReason() {
         cloud.endsWhileBooting = "Client.VolumeLimitExceeded";
         assertFails(ONE)
                 .hasMessage("the instance of etcd-1 did not come up: Client.VolumeLimitExceeded");
     }
 
     @Test
-    void whoNeverLetsUsInIsWaitedForWithinALimit() throws IOException {
+    void waitingForSshTimesOut() throws IOException {
         Files.createFile(bin.resolve("closed"));
         assertFails(ONE)
                 .hasMessageStartingWith(
@@ -178,30 +178,30 @@ class CloudDriverTest {
     }
 
     @Test
-    void withoutAnInstanceThereIsNobodyToAsk() {
-        assertThatThrownBy(() -> driver().shell(ONE).run(Command.of("true")))
-                .isInstanceOf(MachineLost.class)
+    void aNodeWithoutAnInstanceIsUnreachable() {
+        assertThatThrownBy(() -> driver().shell(ONE).run(ShellCommand.of("true")))
+                .isInstanceOf(MachineLostException.class)
                 .hasMessage("no instance of etcd-1 is running: `labctl up` creates it");
         assertThat(cloud.paths).isEmpty();
     }
 
     @Test
     void whatIsMissingIsNamed() throws IOException {
-        assertThat(CloudDriver.lacking(Map.of()))
+        assertThat(CloudDriver.unmetRequirement(Map.of()))
                 .contains("no AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY: set them");
         profile("colour: red");
         assertThatThrownBy(this::driver)
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageContaining("cloud.yaml:")
                 .hasMessageContaining("colour");
         Files.delete(folder.resolve("cloud.yaml"));
         assertThatThrownBy(this::driver)
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageContaining("no cloud.yaml beside the lab's file");
     }
 
     @Test
-    void downRightAfterAnOrderEndsWhatTheCloudDoesNotShowYet() {
+    void downTerminatesInstancesThatAreNotListedYet() {
         Consumer<String> ctrlC =
                 line -> {
                     if (line.startsWith("etcd-2")) {
@@ -210,20 +210,20 @@ class CloudDriverTest {
                 };
         assertThatThrownBy(() -> driver().create(List.of(ONE, TWO), ctrlC))
                 .hasMessage("broken off");
-        assertThat(first().isShown()).isFalse();
+        assertThat(first().isListed()).isFalse();
         driver().destroy(List.of(ONE, TWO));
         assertThat(cloud.states()).containsExactly("etcd-1 terminated");
     }
 
     @Test
-    void aLostAnswerMakesNoSecondInstance() {
+    void aLostResponseCreatesNoSecondInstance() {
         cloud.unanswered = 2;
         up(ONE);
         assertThat(cloud.states()).containsExactly("etcd-1 running");
     }
 
     @Test
-    void anOrderThatWasNeverAnsweredIsEndedAllTheSame() {
+    void anUnacknowledgedLaunchIsStillTerminated() {
         cloud.unanswered = 99;
         assertFails(ONE).hasMessageContaining("cannot be reached");
         assertThat(folder.resolve(".lab/cloud-orders"))
@@ -234,7 +234,7 @@ class CloudDriverTest {
     }
 
     @Test
-    void aRefusedOrderIsNotWaitedFor() {
+    void aRejectedLaunchIsNotAwaited() {
         assertFails(new NodeSpec("etcd-1", "127.2.77.1", "10.9.0.2"))
                 .hasMessageContaining("reserved");
         driver().destroy(List.of(ONE));
@@ -243,13 +243,13 @@ class CloudDriverTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"PT0S", "PT10M", "PT12H"})
-    void whatSomebodyElseEndedIsReplacedWithAHostKeyOfItsOwn(Duration later) {
+    void anExternallyTerminatedInstanceIsReplacedWithANewHostKey(Duration later) {
         up(ONE);
         first().begin("shutting-down");
         time.pause(later);
         up(ONE);
         assertThat(cloud.states()).containsExactly("etcd-1 terminated", "etcd-1 running");
-        assertThat(driver().access(ONE)).contains("-oHostKeyAlias=i-0002");
+        assertThat(driver().sshArgs(ONE)).contains("-oHostKeyAlias=i-0002");
     }
 
     @Test
@@ -261,7 +261,7 @@ class CloudDriverTest {
     }
 
     @Test
-    void whatDoesNotEndIsNamedAndNotForgotten() {
+    void anUnterminatedInstanceIsReportedAndStaysRecorded() {
         up(ONE, TWO);
         first().isProtected = true;
         assertThatThrownBy(() -> driver().destroy(List.of(ONE, TWO)))
@@ -275,7 +275,7 @@ class CloudDriverTest {
     }
 
     @Test
-    void anInstanceWhoseTagWasRemovedIsStillEnded() {
+    void anUntaggedInstanceIsStillTerminated() {
         up(ONE);
         first().order.remove("TagSpecification.1.Tag.2.Value");
         time.pause(Duration.ofDays(1));
@@ -294,7 +294,7 @@ class CloudDriverTest {
     }
 
     @Test
-    void anotherApiIsNotBelievedThatTheInstancesAreGone() throws IOException {
+    void changingTheApiDoesNotMarkInstancesAsGone() throws IOException {
         up(ONE);
         api(cloud.url() + "/other");
         assertThatThrownBy(() -> driver().destroy(List.of(ONE)))
@@ -302,12 +302,12 @@ class CloudDriverTest {
     }
 
     @Test
-    void anApiIsAskedAndSignedForAsItIsNamed() throws IOException {
+    void requestsAreSentAndSignedForTheConfiguredUrl() throws IOException {
         api(cloud.url() + "/services/compute");
         up(ONE);
         assertThat(cloud.paths).containsOnly("/services/compute");
-        assertThat(SignedCalls.host(URI.create("https://a.test:443"))).isEqualTo("a.test");
-        assertThat(SignedCalls.host(URI.create("http://a.test:443"))).isEqualTo("a.test:443");
+        assertThat(Ec2Transport.host(URI.create("https://a.test:443"))).isEqualTo("a.test");
+        assertThat(Ec2Transport.host(URI.create("http://a.test:443"))).isEqualTo("a.test:443");
     }
 
     private void api(String url) throws IOException {
@@ -325,6 +325,6 @@ class CloudDriverTest {
 
     private AbstractThrowableAssert<?, ? extends Throwable> assertFails(NodeSpec node) {
         return assertThatThrownBy(() -> driver().create(List.of(node), told::add))
-                .isInstanceOf(LabFailure.class);
+                .isInstanceOf(LabException.class);
     }
 }

@@ -38,7 +38,7 @@ final class FakeEc2 implements AutoCloseable {
     FakeEc2(String address, Clock time) throws IOException {
         this.time = time;
         server = HttpServer.create(new InetSocketAddress(address, 0), 0);
-        server.createContext("/", this::answer);
+        server.createContext("/", this::handle);
         server.start();
     }
 
@@ -51,7 +51,7 @@ final class FakeEc2 implements AutoCloseable {
         return instances.stream().map(it -> it.tag(1) + " " + it.state()).toList();
     }
 
-    private synchronized void answer(HttpExchange exchange) throws IOException {
+    private synchronized void handle(HttpExchange exchange) throws IOException {
         var body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
         var form = form(body);
         paths.add(exchange.getRequestURI().getPath());
@@ -69,11 +69,11 @@ final class FakeEc2 implements AutoCloseable {
             headers.put(name, exchange.getRequestHeaders().getFirst(name));
         }
         var request =
-                new Signature.Request(
+                new AwsSigner.Request(
                         "POST", exchange.getRequestURI().getPath(), "", headers, body);
-        var signature =
-                new Signature(new Signature.Credentials("AKID", "secret", ""), "eu-test-1/ec2");
-        return signature.of(request).equals(exchange.getRequestHeaders().getFirst("Authorization"));
+        var awsSigner =
+                new AwsSigner(new AwsSigner.Credentials("AKID", "secret", ""), "eu-test-1/ec2");
+        return awsSigner.sign(request).equals(exchange.getRequestHeaders().getFirst("Authorization"));
     }
 
     private Reply act(Map<String, String> form) {
@@ -91,7 +91,7 @@ final class FakeEc2 implements AutoCloseable {
     private Reply run(Map<String, String> form) {
         for (var old : instances) {
             if (old.order.get("ClientToken").equals(form.get("ClientToken"))) {
-                return old.hasEnded()
+                return old.isTerminated()
                         ? error(400, "IdempotentInstanceTerminated", "")
                         : ok("Run", old.xml());
             }
@@ -107,7 +107,7 @@ final class FakeEc2 implements AutoCloseable {
             return error(400, "InvalidParameterValue", made.address() + " is reserved");
         }
         if (instances.stream()
-                .anyMatch(it -> !it.hasEnded() && it.address().equals(made.address()))) {
+                .anyMatch(it -> !it.isTerminated() && it.address().equals(made.address()))) {
             return error(400, "InvalidIPAddress.InUse", made.address() + " is in use");
         }
         made.dies = endsWhileBooting;
@@ -116,7 +116,7 @@ final class FakeEc2 implements AutoCloseable {
     }
 
     private Reply change(String id, String change) {
-        var found = instances.stream().filter(it -> it.id.equals(id) && it.isShown()).findFirst();
+        var found = instances.stream().filter(it -> it.id.equals(id) && it.isListed()).findFirst();
         if (found.isEmpty()) {
             return error(400, "InvalidInstanceID.NotFound", id);
         }
@@ -131,7 +131,7 @@ final class FakeEc2 implements AutoCloseable {
         return ok(
                 "Describe",
                 instances.stream()
-                        .filter(FakeInstance::isShown)
+                        .filter(FakeInstance::isListed)
                         .filter(
                                 it ->
                                         value.equals(

@@ -8,9 +8,9 @@ import turtlelab.join.base.Clock;
  * An instance of {@link FakeEc2}: each state change takes time and becomes visible late.
  */
 final class FakeInstance {
-    private static final Duration UNSEEN = Duration.ofSeconds(20);
-    private static final Duration CHANGING = Duration.ofSeconds(40);
-    private static final Duration REMEMBERED = Duration.ofHours(1);
+    private static final Duration VISIBILITY_LAG = Duration.ofSeconds(20);
+    private static final Duration TRANSITION_TIME = Duration.ofSeconds(40);
+    private static final Duration RETENTION = Duration.ofHours(1);
 
     final String id;
     final Map<String, String> order;
@@ -36,7 +36,7 @@ final class FakeInstance {
     }
 
     String state() {
-        if (hangs || time.since(since).compareTo(CHANGING) < 0) {
+        if (hangs || time.since(since).compareTo(TRANSITION_TIME) < 0) {
             return state;
         }
         return switch (state) {
@@ -46,13 +46,13 @@ final class FakeInstance {
         };
     }
 
-    boolean hasEnded() {
+    boolean isTerminated() {
         return state().equals("terminated");
     }
 
-    boolean isShown() {
-        return time.since(born).compareTo(UNSEEN) >= 0
-                && !(hasEnded() && time.since(since).compareTo(REMEMBERED) > 0);
+    boolean isListed() {
+        return time.since(born).compareTo(VISIBILITY_LAG) >= 0
+                && !(isTerminated() && time.since(since).compareTo(RETENTION) > 0);
     }
 
     String tag(int number) {

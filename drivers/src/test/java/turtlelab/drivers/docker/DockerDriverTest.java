@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.Streams;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.StdStreams;
 
 /**
  * Tests with a fake podman; the features use real containers with {@code -Dlab.driver=docker}.
@@ -32,8 +32,8 @@ class DockerDriverTest {
     private DockerDriver driver;
 
     @BeforeEach
-    void standIn() throws IOException {
-        StandIn.install(bin, "podman");
+    void installFake() throws IOException {
+        FakeContainerCli.install(bin, "podman");
         driver = open();
     }
 
@@ -62,14 +62,14 @@ class DockerDriverTest {
         assertThat(calls("create").getLast())
                 .contains("--hostname node-b --network etcdnet --ip 10.10.10.12")
                 .contains("/.lab/node-b:")
-                .endsWith("exec turtled --env-file " + driver.place(B).conf());
-        assertThat(driver.place(B).conf().getParent()).isDirectory();
+                .endsWith("exec turtled --env-file " + driver.location(B).conf());
+        assertThat(driver.location(B).conf().getParent()).isDirectory();
     }
 
     @Test
-    void podmanMakesThemWhereDockersDaemonDoesNotRun() throws IOException {
+    void podmanIsUsedIfTheDockerDaemonIsDown() throws IOException {
         var docker = folder.resolve("docker");
-        StandIn.install(docker, "docker");
+        FakeContainerCli.install(docker, "docker");
         Files.createFile(docker.resolve("stopped"));
         var path = docker + File.pathSeparator + bin;
         driver = new DockerDriver(folder.resolve(".lab"), Map.of("PATH", path));
@@ -89,7 +89,7 @@ class DockerDriverTest {
     void theDaemonIsTheContainersProcess() {
         create(A);
         assertThat(driver.process(A)).isEmpty();
-        driver.launch(A, Command.of("turtled"));
+        driver.launch(A, ShellCommand.of("turtled"));
         assertThat(driver.process(A))
                 .hasValueSatisfying(
                         it -> {
@@ -103,16 +103,16 @@ class DockerDriverTest {
     @Test
     void theHeapOfTheLabReachesTheContainerWheneverItStarts() throws IOException {
         create(A);
-        driver.launch(A, Command.of("turtled").with(Map.of("TURTLED_HEAP", "512m")));
-        var environment = driver.place(A).conf().resolveSibling("lab.env");
+        driver.launch(A, ShellCommand.of("turtled").with(Map.of("TURTLED_HEAP", "512m")));
+        var environment = driver.location(A).conf().resolveSibling("lab.env");
         assertThat(environment).hasContent("TURTLED_HEAP=512m");
         assertThat(calls("create")).singleElement().asString().contains(". " + environment);
     }
 
     @Test
-    void aFrozenContainerIsThawedToHearThatItIsKilled() throws IOException {
+    void aPausedContainerIsUnpausedWhenKilled() throws IOException {
         create(A);
-        driver.launch(A, Command.of("turtled"));
+        driver.launch(A, ShellCommand.of("turtled"));
         driver.signal(A, new NodeProcess(4711, true, 0), "KILL");
         assertThat(calls("kill --signal KILL")).hasSize(1);
         assertThat(calls("unpause")).hasSize(1);
@@ -120,16 +120,16 @@ class DockerDriverTest {
     }
 
     @Test
-    void aContainerThatIsNotFrozenGoesOnAsItDid() {
+    void resumingARunningContainerDoesNothing() {
         create(A);
-        driver.launch(A, Command.of("turtled"));
+        driver.launch(A, ShellCommand.of("turtled"));
         var running = driver.process(A).orElseThrow();
         assertThat(driver.signal(A, running, "CONT").succeeded()).isTrue();
         assertThat(driver.process(A)).contains(running);
     }
 
     @Test
-    void theLastNodeTakesTheNetworkWithItAlsoForALabctlThatMadeNothing() throws IOException {
+    void theNetworkIsRemovedWithTheLastNodeEvenByAnotherLabctl() throws IOException {
         create(A, B);
         driver.destroy(List.of(A));
         assertThat(bin.resolve("network.etcdnet")).exists();
@@ -143,7 +143,7 @@ class DockerDriverTest {
     void theNetworkOfAnotherLabIsLeftAlone() throws IOException {
         Files.writeString(bin.resolve("network.etcdnet"), "lab1 /somewhere/else/.lab\n");
         assertThatThrownBy(() -> create(A))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageContaining("/somewhere/else/.lab")
                 .hasMessageContaining("take that lab down");
         driver.destroy(List.of(A));
@@ -151,7 +151,7 @@ class DockerDriverTest {
     }
 
     @Test
-    void withoutTheImageItIsSaidWhatMakesIt() throws IOException {
+    void aMissingImageIsReportedWithItsBuildCommand() throws IOException {
         Files.delete(bin.resolve("image"));
         assertThatThrownBy(() -> create(A)).hasMessageContaining("packaging/container");
         assertThat(calls("network create")).isEmpty();
@@ -166,10 +166,10 @@ class DockerDriverTest {
     }
 
     @Test
-    void aMachineWithoutDockerAndPodmanIsToldWhatToDo() {
-        assertThat(DockerDriver.lacking(Map.of("PATH", folder.toString())))
+    void aMissingRuntimeIsReportedWithTheFix() {
+        assertThat(DockerDriver.unmetRequirement(Map.of("PATH", folder.toString())))
                 .hasValueSatisfying(it -> assertThat(it).contains("--driver local"));
-        assertThat(DockerDriver.lacking(Map.of("PATH", bin.toString()))).isEmpty();
+        assertThat(DockerDriver.unmetRequirement(Map.of("PATH", bin.toString()))).isEmpty();
     }
 
     @Test
@@ -181,8 +181,8 @@ class DockerDriverTest {
     @Test
     void aCommandInAContainerGetsItsInput() throws Exception {
         create(A);
-        var streams = new Streams(InputStream.nullInputStream(), System.out, System.err);
-        driver.shell(A).attach(Command.of("cat"), streams);
+        var streams = new StdStreams(InputStream.nullInputStream(), System.out, System.err);
+        driver.shell(A).attach(ShellCommand.of("cat"), streams);
         assertThat(calls("exec").getFirst()).startsWith("exec --interactive ");
     }
 
@@ -191,13 +191,13 @@ class DockerDriverTest {
         Files.createFile(bin.resolve("rootless"));
         create(A);
         Files.writeString(
-                driver.place(A).conf(), "ETCD_LISTEN_CLIENT_URLS=\"http://10.10.10.11:7379\"");
-        driver.launch(A, Command.of("turtled"));
+                driver.location(A).conf(), "ETCD_LISTEN_CLIENT_URLS=\"http://10.10.10.11:7379\"");
+        driver.launch(A, ShellCommand.of("turtled"));
         assertThat(calls("create"))
                 .singleElement()
                 .asString()
                 .contains("--publish=127.0.10.11:7379:7379 --userns=keep-id");
-        assertThat(open().reach(A, 7379)).isEqualTo("127.0.10.11:7379");
+        assertThat(open().endpoint(A, 7379)).isEqualTo("127.0.10.11:7379");
     }
 
     @Test
@@ -205,15 +205,15 @@ class DockerDriverTest {
         create(A);
         var register = folder.resolve(".lab/containers");
         Files.write(register, Files.readAllLines(register).subList(0, 3));
-        assertThat(open().reach(A, 2379)).isEqualTo("10.10.10.11:2379");
+        assertThat(open().endpoint(A, 2379)).isEqualTo("10.10.10.11:2379");
     }
 
     @Test
     void rootlessDockerIsReachedByAPublishedPort() throws IOException {
         Files.writeString(bin.resolve("docker-info"), "Debian [name=seccomp name=rootless]");
         create(A);
-        Files.writeString(driver.place(A).conf(), "");
-        driver.launch(A, Command.of("turtled"));
+        Files.writeString(driver.location(A).conf(), "");
+        driver.launch(A, ShellCommand.of("turtled"));
         assertThat(calls("create").getFirst())
                 .contains("--publish=127.0.10.11:2379:2379 --user=0:0");
     }
@@ -222,6 +222,6 @@ class DockerDriverTest {
     void dockerDesktopIsReachedByAPublishedPort() throws IOException {
         Files.writeString(bin.resolve("docker-info"), "Docker Desktop [name=seccomp]");
         create(A);
-        assertThat(open().reach(A, 2379)).isEqualTo("127.0.10.11:2379");
+        assertThat(open().endpoint(A, 2379)).isEqualTo("127.0.10.11:2379");
     }
 }

@@ -16,9 +16,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 
 /**
@@ -35,13 +35,13 @@ class DockerRemovalTest {
     private Path state;
 
     @BeforeEach
-    void raiseWithPodman() throws IOException {
+    void createWithPodman() throws IOException {
         podman = machine.resolve("podman");
         docker = machine.resolve("docker");
         state = machine.resolve("old/.lab");
-        StandIn.install(podman, "podman");
+        FakeContainerCli.install(podman, "podman");
         open(state, podman).create(List.of(A, B), _ -> {});
-        assertThat(things(podman)).hasSize(3);
+        assertThat(resources(podman)).hasSize(3);
     }
 
     private static DockerDriver open(Path state, Path... path) {
@@ -56,7 +56,7 @@ class DockerRemovalTest {
     }
 
     /** Containers and networks that this program has. */
-    private static List<String> things(Path bin) throws IOException {
+    private static List<String> resources(Path bin) throws IOException {
         try (var files = Files.list(bin)) {
             return files.map(it -> it.getFileName().toString())
                     .filter(it -> it.matches("(container|network)[.].*"))
@@ -65,10 +65,10 @@ class DockerRemovalTest {
     }
 
     private void assertNothingIsForgotten() throws IOException {
-        assertThat(things(podman)).hasSize(3);
+        assertThat(resources(podman)).hasSize(3);
         assertThat(state.resolve("node-a")).isDirectory();
         open(state, podman).destroy(List.of(A, B));
-        assertThat(things(podman)).isEmpty();
+        assertThat(resources(podman)).isEmpty();
         assertThat(state).isEmptyDirectory();
     }
 
@@ -77,7 +77,7 @@ class DockerRemovalTest {
         var moved = Files.move(state.getParent(), machine.resolve("new")).resolve(".lab");
         assertThat(open(moved, podman).process(A)).isEmpty();
         open(moved, podman).destroy(List.of(A, B));
-        assertThat(things(podman)).isEmpty();
+        assertThat(resources(podman)).isEmpty();
         assertThat(moved).isEmptyDirectory();
     }
 
@@ -89,12 +89,12 @@ class DockerRemovalTest {
         writeSettings();
         var copy = machine.resolve("copy");
         new LocalShell(Duration.ofSeconds(10))
-                .expect(Command.of("cp", "-r", state.getParent().toString(), copy.toString()));
-        open(state, podman).launch(A, Command.of("turtled"));
+                .expect(ShellCommand.of("cp", "-r", state.getParent().toString(), copy.toString()));
+        open(state, podman).launch(A, ShellCommand.of("turtled"));
         assertThat(open(copy.resolve(".lab"), podman).process(A)).isEmpty();
         open(copy.resolve(".lab"), podman).destroy(List.of(A, B));
         assertThat(open(state, podman).process(A)).isPresent();
-        assertThat(things(podman)).hasSize(3);
+        assertThat(resources(podman)).hasSize(3);
     }
 
     /**
@@ -110,43 +110,43 @@ class DockerRemovalTest {
     void aMovedLabGetsContainersThatFindItsFiles() throws IOException {
         writeSettings();
         var moved = Files.move(state.getParent(), machine.resolve("new")).resolve(".lab");
-        open(moved, podman).launch(A, Command.of("turtled"));
+        open(moved, podman).launch(A, ShellCommand.of("turtled"));
         assertThat(Files.readAllLines(podman.resolve("calls")))
                 .filteredOn(it -> it.startsWith("create --name"))
                 .last()
                 .asString()
                 .contains("--volume " + moved.resolve("node-a"));
-        assertThat(things(podman)).hasSize(3);
+        assertThat(resources(podman)).hasSize(3);
     }
 
     @Test
-    void aLabWhereAMovedOneWasRaisedHasNothingOfIt() throws IOException {
+    void aNewLabAtTheOldPathSharesNothingWithTheMovedOne() throws IOException {
         Files.move(state.getParent(), machine.resolve("new"));
         var other = new NodeSpec(A.name(), A.local(), "10.231.10.11");
         open(state, podman).create(List.of(other), _ -> {});
-        assertThat(things(podman)).hasSize(5);
+        assertThat(resources(podman)).hasSize(5);
         open(state, podman).destroy(List.of(other));
-        assertThat(things(podman)).hasSize(3);
+        assertThat(resources(podman)).hasSize(3);
     }
 
     @Test
-    void theProgramThatMadeThemIsAskedAlsoWhenTheOtherIsFoundFirst() throws IOException {
-        StandIn.install(docker, "docker");
+    void theRecordedRuntimeIsUsedEvenIfAnotherIsFoundFirst() throws IOException {
+        FakeContainerCli.install(docker, "docker");
         var driver = open(state, Map.of("LAB_CONTAINERS", "docker"), docker, podman);
-        driver.launch(A, Command.of("turtled"));
+        driver.launch(A, ShellCommand.of("turtled"));
         assertThat(driver.process(A)).isPresent();
         driver.destroy(List.of(A, B));
-        assertThat(things(podman)).isEmpty();
+        assertThat(resources(podman)).isEmpty();
         assertThat(docker.resolve("calls")).doesNotExist();
     }
 
     @Test
-    void nothingIsForgottenWhileTheProgramCannotTellWhatIsLeft() throws IOException {
+    void recordsAreKeptWhileTheRuntimeIsUnreachable() throws IOException {
         var stopped = Files.writeString(podman.resolve("stopped"), "");
         var driver = open(state, podman);
-        assertThatThrownBy(() -> driver.process(A)).isInstanceOf(MachineLost.class);
+        assertThatThrownBy(() -> driver.process(A)).isInstanceOf(MachineLostException.class);
         assertThatThrownBy(() -> driver.destroy(List.of(A, B)))
-                .isInstanceOf(MachineLost.class)
+                .isInstanceOf(MachineLostException.class)
                 .hasMessageContaining("cannot connect")
                 .hasMessageContaining("start it");
         Files.delete(stopped);
@@ -155,11 +155,11 @@ class DockerRemovalTest {
 
     @Test
     void nothingIsForgottenWhileTheProgramIsGone() throws IOException {
-        StandIn.install(docker, "docker");
+        FakeContainerCli.install(docker, "docker");
         var program = podman.resolve("podman");
         Files.move(program, machine.resolve("kept"));
         assertThatThrownBy(() -> open(state, docker, podman).destroy(List.of(A, B)))
-                .isInstanceOf(MachineLost.class)
+                .isInstanceOf(MachineLostException.class)
                 .hasMessageContaining(program.toString())
                 .hasMessageContaining("install it");
         Files.move(machine.resolve("kept"), program);
@@ -170,18 +170,18 @@ class DockerRemovalTest {
     void theProgramMayHaveMovedToAnotherFolder() throws IOException {
         var moved = Files.move(podman, machine.resolve("local"));
         open(state, moved).destroy(List.of(A, B));
-        assertThat(things(moved)).isEmpty();
+        assertThat(resources(moved)).isEmpty();
     }
 
     @Test
-    void whoSeesNothingOfItBecauseTheyLookElsewhereForgetsNothing() throws IOException {
+    void recordsAreKeptWhenAnotherContextShowsNoContainers() throws IOException {
         var elsewhere = Map.of("CONTAINER_HOST", "ssh://far");
         var hidden = Files.createDirectory(machine.resolve("hidden"));
         for (var thing : List.of("container", "label", "network")) {
             move(podman, hidden, thing);
         }
         assertThatThrownBy(() -> open(state, elsewhere, podman).destroy(List.of(A, B)))
-                .isInstanceOf(MachineLost.class)
+                .isInstanceOf(MachineLostException.class)
                 .hasMessageContaining("CONTAINER_HOST");
         for (var thing : List.of("container", "label", "network")) {
             move(hidden, podman, thing);
@@ -201,6 +201,6 @@ class DockerRemovalTest {
     void whatAnUpWithWrongAddressesLeftBehindCanBeRemoved() throws IOException {
         var far = new NodeSpec("node-c", "127.0.10.13", "10.231.10.1");
         open(state, podman).destroy(List.of(A, B, far));
-        assertThat(things(podman)).isEmpty();
+        assertThat(resources(podman)).isEmpty();
     }
 }

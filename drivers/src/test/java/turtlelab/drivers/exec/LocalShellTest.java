@@ -19,44 +19,44 @@ class LocalShellTest {
 
     @Test
     void outputAndExitCodeAreKept() {
-        var output = shell.run(Command.of("sh", "-c", "echo out; echo err >&2; exit 3"));
-        assertThat(output).isEqualTo(new Output(3, "out\n", "err\n"));
+        var output = shell.run(ShellCommand.of("sh", "-c", "echo out; echo err >&2; exit 3"));
+        assertThat(output).isEqualTo(new ShellOutput(3, "out\n", "err\n"));
     }
 
     @Test
     void aCommandFindsItsEnvironmentAndItsFolder() {
         var command =
-                Command.of("sh", "-c", "echo $COLOUR; pwd")
+                ShellCommand.of("sh", "-c", "echo $COLOUR; pwd")
                         .with(Map.of("COLOUR", "green"))
                         .in(folder);
         assertThat(shell.expect(command)).isEqualTo("green\n" + folder + "\n");
     }
 
     @Test
-    void aFailureCarriesTheCommandAndWhatItSaid() {
-        assertThatThrownBy(() -> shell.expect(Command.of("sh", "-c", "echo no >&2; exit 1")))
-                .isInstanceOf(CommandFailed.class)
+    void aFailureCarriesTheCommandAndItsOutput() {
+        assertThatThrownBy(() -> shell.expect(ShellCommand.of("sh", "-c", "echo no >&2; exit 1")))
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("sh -c 'echo no >&2; exit 1'")
                 .hasMessageEndingWith("no");
     }
 
     @Test
-    void aCommandThatDoesNotEndIsEnded() {
+    void aCommandThatTimesOutIsKilled() {
         var impatient = new LocalShell(Duration.ofMillis(50));
-        assertThatThrownBy(() -> impatient.run(Command.of("sleep", "60")))
+        assertThatThrownBy(() -> impatient.run(ShellCommand.of("sleep", "60")))
                 .hasMessageContaining("did not end within");
     }
 
     @Test
     void aProgramThatIsNotThereIsNamed() {
-        assertThatThrownBy(() -> shell.run(Command.of("no-such-program")))
+        assertThatThrownBy(() -> shell.run(ShellCommand.of("no-such-program")))
                 .hasMessageContaining("no-such-program");
     }
 
     @Test
     void followedLinesArriveOneByOne() throws InterruptedException {
         var lines = new ArrayList<String>();
-        int exit = shell.follow(Command.of("sh", "-c", "echo a; echo b >&2; exit 2"), lines::add);
+        int exit = shell.follow(ShellCommand.of("sh", "-c", "echo a; echo b >&2; exit 2"), lines::add);
         assertThat(lines).containsExactly("a", "b");
         assertThat(exit).isEqualTo(2);
     }
@@ -67,29 +67,29 @@ class LocalShellTest {
         var script = "echo a; echo no >&2; until [ -e seen ]; do sleep 0.01; done; echo b; exit 2";
         var output =
                 shell.stream(
-                        Command.of("sh", "-c", script).in(folder),
+                        ShellCommand.of("sh", "-c", script).in(folder),
                         line -> {
                             lines.add(line);
                             shell.write(folder.resolve("seen"), line);
                         });
         assertThat(lines).containsExactly("a", "b");
-        assertThat(output).isEqualTo(new Output(2, "", "no\n"));
+        assertThat(output).isEqualTo(new ShellOutput(2, "", "no\n"));
     }
 
     @Test
     void aLineWithoutAnEndArrivesInPieces() throws InterruptedException {
         var pieces = new ArrayList<Integer>();
-        var zeros = 3 * Lines.LONGEST + 1;
+        var zeros = 3 * LineSplitter.MAX_LINE_LENGTH + 1;
         shell.stream(
-                Command.of("head", "-c", "" + zeros, "/dev/zero"),
+                ShellCommand.of("head", "-c", "" + zeros, "/dev/zero"),
                 piece -> pieces.add(piece.length()));
-        assertThat(pieces).containsExactly(Lines.LONGEST, Lines.LONGEST, Lines.LONGEST, 1);
+        assertThat(pieces).containsExactly(LineSplitter.MAX_LINE_LENGTH, LineSplitter.MAX_LINE_LENGTH, LineSplitter.MAX_LINE_LENGTH, 1);
     }
 
     @Test
-    void aCommandThatWritesMoreThanIsKeptIsEndedAndToldSo() {
-        assertThatThrownBy(() -> shell.run(Command.of("yes")))
-                .isInstanceOf(CommandFailed.class)
+    void aCommandOverTheOutputLimitIsKilledAndReported() {
+        assertThatThrownBy(() -> shell.run(ShellCommand.of("yes")))
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessage("command failed: yes: it wrote more than 16 MiB");
     }
 
@@ -97,23 +97,23 @@ class LocalShellTest {
  * For example out of memory: the command would block on its pipe, and the caller with it.
  */
     @Test
-    void whenReadingFailsTheCommandIsEndedAndTheReasonTold() {
+    void aReadFailureKillsTheCommandAndIsReported() {
         assertThatThrownBy(
                         () ->
                                 shell.stream(
-                                        Command.of("yes"),
+                                        ShellCommand.of("yes"),
                                         _ -> {
                                             throw new AssertionError("no room");
                                         }))
-                .isInstanceOf(CommandFailed.class)
+                .isInstanceOf(CommandFailedException.class)
                 .hasMessageContaining("no room");
     }
 
     @Test
-    void whenNobodyReadsOnTheCommandIsEndedInSilence() throws InterruptedException {
+    void aClosedConsumerKillsTheCommandWithoutAnError() throws InterruptedException {
         var output =
                 shell.stream(
-                        Command.of("yes"),
+                        ShellCommand.of("yes"),
                         _ -> {
                             throw new UncheckedIOException(new IOException("nobody reads on"));
                         });

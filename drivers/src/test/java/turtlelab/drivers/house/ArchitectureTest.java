@@ -1,15 +1,15 @@
 package turtlelab.drivers.house;
 
 import java.util.List;
-import turtlelab.join.house.Layers;
-import turtlelab.join.house.TopDown;
+import turtlelab.join.house.PackageLayers;
+import turtlelab.join.house.LayeringRules;
 
 /**
  * The allowed dependencies between the packages of the drivers module.
  */
-class ArchitectureTest implements TopDown {
-    private static final Layers LAYERS =
-            Layers.of(
+class ArchitectureTest implements LayeringRules {
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     "turtlelab.drivers.",
                     List.of("netns", "docker", "vagrant", "cloud"),
                     List.of("machine"),
@@ -19,7 +19,7 @@ class ArchitectureTest implements TopDown {
                     List.of("exec"));
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 }

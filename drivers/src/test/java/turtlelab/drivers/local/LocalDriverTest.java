@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
@@ -36,19 +36,19 @@ class LocalDriverTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         driver.process(TURTLE).ifPresent(process -> signal("KILL", process.pid()));
     }
 
-    private void launchTalker() {
+    private void launchDaemon() {
         driver.launch(
                 TURTLE,
-                Command.of("sh", "-c", "echo out $COLOUR; echo err >&2; read x; exec sleep 600")
+                ShellCommand.of("sh", "-c", "echo out $COLOUR; echo err >&2; read x; exec sleep 600")
                         .with(Map.of("COLOUR", "green")));
     }
 
     private void signal(String signal, long pid) {
-        driver.shell(TURTLE).expect(Command.of("/bin/sh", "-c", "kill -" + signal + " " + pid));
+        driver.shell(TURTLE).expect(ShellCommand.of("/bin/sh", "-c", "kill -" + signal + " " + pid));
     }
 
     private static void eventually(BooleanSupplier condition) throws InterruptedException {
@@ -60,17 +60,17 @@ class LocalDriverTest {
 
     @Test
     void aLaunchedDaemonIsFoundAtOnce() {
-        launchTalker();
+        launchDaemon();
         assertThat(driver.process(TURTLE)).isPresent();
         assertThat(driver.process(TURTLE).orElseThrow().residentBytes()).isPositive();
     }
 
     @Test
     void anotherLabctlFindsTheDaemonTooAndLaunchesNoSecond() {
-        launchTalker();
+        launchDaemon();
         var first = driver.process(TURTLE);
         driver = new LocalDriver(state);
-        launchTalker();
+        launchDaemon();
         assertThat(driver.process(TURTLE).map(NodeProcess::pid))
                 .isPresent()
                 .isEqualTo(first.map(NodeProcess::pid));
@@ -78,8 +78,8 @@ class LocalDriverTest {
 
     @Test
     void theDaemonHasALogOfBothStreamsAndNothingToRead() throws InterruptedException {
-        launchTalker();
-        var log = driver.place(TURTLE).log();
+        launchDaemon();
+        var log = driver.location(TURTLE).log();
         assertThat(log).hasFileName("turtle1.log");
         eventually(() -> read(log).equals("out green\nerr\n"));
     }
@@ -87,21 +87,21 @@ class LocalDriverTest {
     /** As every JVM does for a moment while it starts. */
     @Test
     void aDaemonThatWorksInAnotherFolderIsStillFound() throws InterruptedException {
-        driver.launch(TURTLE, Command.of("sh", "-c", "cd / && echo moved && exec sleep 600"));
-        eventually(() -> read(driver.place(TURTLE).log()).equals("moved\n"));
+        driver.launch(TURTLE, ShellCommand.of("sh", "-c", "cd / && echo moved && exec sleep 600"));
+        eventually(() -> read(driver.location(TURTLE).log()).equals("moved\n"));
         assertThat(driver.process(TURTLE)).isPresent();
     }
 
     @Test
     void theDaemonLeadsASessionOfItsOwn() throws InterruptedException {
-        launchTalker();
+        launchDaemon();
         long pid = driver.process(TURTLE).orElseThrow().pid();
         var stat = Path.of("/proc/" + pid + "/stat");
         eventually(() -> read(stat).matches("(?s).*\\) . \\d+ \\d+ " + pid + " .*"));
     }
 
     @Test
-    void aStrangerWithTheSamePidIsNotOurs() throws IOException {
+    void aReusedPidIsNotOurDaemon() throws IOException {
         var home = state.resolve("turtle1");
         var stranger = new ProcessBuilder("sleep", "600").directory(home.toFile()).start();
         try {
@@ -123,7 +123,7 @@ class LocalDriverTest {
     void aRecordKnowsTheFolderThatItWasMadeIn() throws IOException {
         var process = new ProcessIdentity(4711, 42);
         var home = state.resolve("turtle1");
-        var record = Files.writeString(home.resolve("pid"), PidFile.of(process, home));
+        var record = Files.writeString(home.resolve("pid"), PidFile.format(process, home));
         var copy = Files.copy(record, Files.createDirectory(state.resolve("copy")).resolve("pid"));
         assertThat(new PidFile(record).isCopied()).isFalse();
         assertThat(new PidFile(copy).isCopied()).isTrue();
@@ -134,12 +134,12 @@ class LocalDriverTest {
 
     private void record(ProcessIdentity process) throws IOException {
         var home = state.resolve("turtle1");
-        Files.writeString(home.resolve("pid"), PidFile.of(process, home));
+        Files.writeString(home.resolve("pid"), PidFile.format(process, home));
     }
 
     @Test
     void aStoppedDaemonIsPausedAndAKilledOneIsGone() throws InterruptedException {
-        launchTalker();
+        launchDaemon();
         long pid = driver.process(TURTLE).orElseThrow().pid();
         signal("STOP", pid);
         eventually(() -> driver.process(TURTLE).orElseThrow().paused());
@@ -149,8 +149,8 @@ class LocalDriverTest {
 
     @Test
     void destroyLeavesNothingAndMayBeRepeated() throws IOException {
-        launchTalker();
-        end();
+        launchDaemon();
+        tearDown();
         driver.destroy(List.of(TURTLE));
         driver.destroy(List.of(TURTLE));
         assertThat(state).isEmptyDirectory();

@@ -26,7 +26,7 @@ class ProcessIdentityTest {
     }
 
     @Test
-    void aCutLineIsNoProcess() {
+    void aTruncatedLineIsRejected() {
         assertThat(ProcessIdentity.parse("42 (etcd) S 1 42")).isEmpty();
         assertThat(ProcessIdentity.parse("")).isEmpty();
         assertThat(ProcessIdentity.parse("x (etcd) S" + REST)).isEmpty();

@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.api.Tools;
+import turtlelab.drivers.api.HostTools;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 
@@ -23,7 +23,7 @@ class ProcessTableTest {
 
     /** As with a process that is killed meanwhile, the file can be opened but not read. */
     @Test
-    void aProcessThatGoesWhileWeReadCostsNoMoreThanItsMemoryFigure() throws IOException {
+    void aProcessThatExitsDuringTheReadOnlyLacksItsRss() throws IOException {
         Files.createDirectories(proc.resolve("42/status"));
         Files.createDirectories(proc.resolve("self"));
         Files.writeString(proc.resolve("self/stat"), STAT);
@@ -34,11 +34,11 @@ class ProcessTableTest {
 
     @Test
     void withoutProcAPausedProcessAndItsMemoryAreSeen() throws Exception {
-        assumeTrue(Tools.lacking(System.getenv(), "ps").isEmpty(), "no ps");
+        assumeTrue(HostTools.findMissing(System.getenv(), "ps").isEmpty(), "no ps");
         var table = new ProcessTable(proc);
         var process = new ProcessBuilder("/bin/sh", "-c", "kill -STOP $$").start();
         try {
-            var identity = table.look(process.pid()).orElseThrow().identity();
+            var identity = table.lookup(process.pid()).orElseThrow().identity();
             BooleanSupplier isPaused = () -> table.find(identity).orElseThrow().paused();
             assertThat(
                             Deadline.in(Duration.ofSeconds(20), Clock.SYSTEM)

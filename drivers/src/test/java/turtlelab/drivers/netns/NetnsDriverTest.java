@@ -17,8 +17,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.exec.Shell;
 
@@ -36,13 +36,13 @@ class NetnsDriverTest {
 
     @BeforeEach
     void open() {
-        var lacking = Requirements.lacking(System.getenv());
+        var lacking = NetnsPreflight.unmetRequirement(System.getenv());
         assumeTrue(lacking.isEmpty(), () -> "skipped: " + lacking.orElse(""));
         driver = new NetnsDriver(state);
     }
 
     @AfterEach
-    void leaveNothing() {
+    void cleanUp() {
         if (driver != null) {
             driver.destroy(List.of(ONE, TWO));
         }
@@ -53,7 +53,7 @@ class NetnsDriverTest {
     }
 
     private String addressesOf(NodeSpec node) {
-        return driver.shell(node).run(Command.of("ip", "-o", "-4", "addr")).out();
+        return driver.shell(node).run(ShellCommand.of("ip", "-o", "-4", "addr")).out();
     }
 
     private static List<String> linksOnTheLan() throws SocketException {
@@ -67,7 +67,7 @@ class NetnsDriverTest {
     }
 
     private String namespaces() {
-        return here.expect(Command.of("ip", "netns", "list"));
+        return here.expect(ShellCommand.of("ip", "netns", "list"));
     }
 
     @Test
@@ -81,25 +81,25 @@ class NetnsDriverTest {
     @Test
     void creatingAgainLeavesWhatIsThere() {
         create(ONE);
-        driver.shell(ONE).expect(Command.of("ip", "link", "set", "eth0", "mtu", "1234"));
+        driver.shell(ONE).expect(ShellCommand.of("ip", "link", "set", "eth0", "mtu", "1234"));
         create(ONE, TWO);
-        assertThat(driver.shell(ONE).expect(Command.of("ip", "link"))).contains("mtu 1234");
+        assertThat(driver.shell(ONE).expect(ShellCommand.of("ip", "link"))).contains("mtu 1234");
         assertThat(addressesOf(TWO)).contains("10.231.7.3/24");
     }
 
     @Test
     void aNamespaceThatWasLeftHalfMadeIsMadeAgain() {
         create(ONE, TWO);
-        driver.shell(TWO).expect(Command.of("ip", "link", "del", "eth0"));
+        driver.shell(TWO).expect(ShellCommand.of("ip", "link", "del", "eth0"));
         create(ONE, TWO);
         assertThat(addressesOf(TWO)).contains("10.231.7.3/24");
     }
 
     @Test
-    void theLastNodeTakesTheNetworkWithItAndWhatRunsThere() throws SocketException {
+    void removingTheLastNodeRemovesTheNetworkAndItsProcesses() throws SocketException {
         var before = namespaces();
         create(ONE, TWO);
-        driver.launch(ONE, Command.of("sleep", "600"));
+        driver.launch(ONE, ShellCommand.of("sleep", "600"));
         driver.destroy(List.of(TWO));
         assertThat(linksOnTheLan()).hasSize(1);
         new NetnsDriver(state).destroy(List.of(ONE));
@@ -115,14 +115,14 @@ class NetnsDriverTest {
         var old = home.resolve("old");
         new NetnsDriver(old).create(List.of(ONE, TWO), _ -> {});
         var moved = new NetnsDriver(Files.move(old, home.resolve("new")));
-        assertThat(moved.shell(ONE).expect(Command.of("ip", "addr"))).contains("10.231.7.2/24");
+        assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr"))).contains("10.231.7.2/24");
         moved.destroy(List.of(ONE, TWO));
         assertThat(linksOnTheLan()).isEmpty();
         assertThat(namespaces()).isEqualTo(before);
     }
 
     @Test
-    void aLabWhereAMovedOneWasRaisedHasNothingOfIt(@TempDir Path home) throws IOException {
+    void aNewLabAtTheOldPathSharesNothingWithTheMovedOne(@TempDir Path home) throws IOException {
         var place = home.resolve("here");
         new NetnsDriver(place).create(List.of(ONE), _ -> {});
         var moved = new NetnsDriver(Files.move(place, home.resolve("there")));
@@ -130,7 +130,7 @@ class NetnsDriverTest {
         var second = new NetnsDriver(place);
         try {
             second.create(List.of(other), _ -> {});
-            assertThat(moved.shell(ONE).expect(Command.of("ip", "addr"))).contains("10.231.7.2/24");
+            assertThat(moved.shell(ONE).expect(ShellCommand.of("ip", "addr"))).contains("10.231.7.2/24");
         } finally {
             second.destroy(List.of(other));
             moved.destroy(List.of(ONE));
@@ -152,7 +152,7 @@ class NetnsDriverTest {
         create(ONE);
         var second = new NetnsDriver(other);
         assertThatThrownBy(() -> second.create(List.of(TWO), _ -> {}))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageContaining("is on 10.231.7.0/24 already")
                 .hasMessageContaining("lab.yaml");
         second.destroy(List.of(TWO));

@@ -11,11 +11,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Tools;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.machine.SshShell;
-import turtlelab.drivers.machine.Unit;
+import turtlelab.drivers.machine.SystemdUnit;
 
 /**
  * Tests that need no machine; {@code .ci/nspawn} and {@code .ci/vm} create real ones.
@@ -38,19 +38,19 @@ class VagrantDriverTest {
     @TempDir Path state;
 
     @Test
-    void theDaemonIsReadFromTheMachinesOwnWords() {
-        assertThat(Unit.parse(STAT + " 99\nVmRSS:\t  2048 kB\n"))
+    void theDaemonIsParsedFromTheProbeOutput() {
+        assertThat(SystemdUnit.parse(STAT + " 99\nVmRSS:\t  2048 kB\n"))
                 .contains(new NodeProcess(417, true, 2048 * 1024));
     }
 
     @Test
     void aMachineWhoseUnitDoesNotRunHasNoDaemon() {
-        assertThat(Unit.parse("")).isEmpty();
-        assertThat(Unit.parse(STAT + " 99\n")).isEmpty();
+        assertThat(SystemdUnit.parse("")).isEmpty();
+        assertThat(SystemdUnit.parse(STAT + " 99\n")).isEmpty();
     }
 
     @Test
-    void eachHostHasItsOwnWordsInTheConfiguration() {
+    void eachHostHasItsOwnSshConfigEntry() {
         assertThat(SshConfig.parse(CONFIG, "turtle2").hostName()).isEqualTo("192.0.2.7");
         assertThat(SshConfig.parse(CONFIG, "turtle1").isForwarded()).isTrue();
         assertThat(SshConfig.parse(CONFIG, "turtle2").isForwarded()).isFalse();
@@ -60,18 +60,18 @@ class VagrantDriverTest {
     @Test
     void aNodeOnANetworkThatThisMachineIsNotOnIsReachedByItsForwardedPort() throws IOException {
         Files.writeString(state.resolve("ssh-config"), CONFIG);
-        assertThat(new VagrantDriver(state).reach(TWO, 2379)).isEqualTo("127.0.0.1:23793");
-        assertThat(new VagrantDriver(state).reach(TWO, 12379)).isEqualTo("127.0.0.1:50003");
+        assertThat(new VagrantDriver(state).endpoint(TWO, 2379)).isEqualTo("127.0.0.1:23793");
+        assertThat(new VagrantDriver(state).endpoint(TWO, 12379)).isEqualTo("127.0.0.1:50003");
     }
 
     @Test
-    void machinesThatSomebodyElseRaisedAreFound() throws IOException {
+    void externallyCreatedMachinesAreFound() throws IOException {
         var lab = state.resolve(".lab");
-        assertThat(new VagrantDriver(lab).findsNodes()).isFalse();
+        assertThat(new VagrantDriver(lab).hasExternalNodes()).isFalse();
         var machine = state.resolve(".vagrant/machines/turtle1/libvirt");
         Files.createDirectories(machine);
         Files.writeString(machine.resolve("id"), "1");
-        assertThat(new VagrantDriver(lab).findsNodes()).isTrue();
+        assertThat(new VagrantDriver(lab).hasExternalNodes()).isTrue();
     }
 
     @Test
@@ -80,16 +80,16 @@ class VagrantDriverTest {
                 Files.createDirectories(state.resolve(".vagrant/machines/turtle2/virtualbox"));
         Files.writeString(machine.resolve("id"), "1");
         Files.writeString(machine.resolve("endpoints.json"), "{\"2380\":\"127.0.0.1:2201\"}");
-        assertThat(new VagrantDriver(state.resolve(".lab")).reach(TWO, 2380))
+        assertThat(new VagrantDriver(state.resolve(".lab")).endpoint(TWO, 2380))
                 .isEqualTo("127.0.0.1:2201");
     }
 
     @Test
-    void openSshReadsAPathWithBlanksQuotesAndPercentSignsAsItIs() {
-        assumeTrue(Tools.lacking(System.getenv(), "ssh").isEmpty(), "needs OpenSSH");
+    void openSshReadsAPathWithSpacesQuotesAndPercentSignsUnchanged() {
+        assumeTrue(HostTools.findMissing(System.getenv(), "ssh").isEmpty(), "needs OpenSSH");
         var path = Path.of("/my \"lab\"/100%/socket");
         var print =
-                Command.of(
+                ShellCommand.of(
                         "ssh",
                         "-G",
                         "-F/dev/null",

@@ -15,20 +15,20 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.SavedText;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.DecodedText;
 
 class YamlFileTest {
 
     private static final String TEXT = "# für alle\ndriver: local\nnodes: [a, b]\n";
-    private static final Form MEANT = new Form("local", List.of("a", "b"));
+    private static final Form EXPECTED = new Form("local", List.of("a", "b"));
 
     @TempDir Path folder;
 
     record Form(@Nullable String driver, @Nullable List<String> nodes) {}
 
     private static Form parse(String text) {
-        return YamlFile.of("f", new SavedText(text, true)).as(Form.class, form -> form);
+        return YamlFile.of("f", new DecodedText(text, true)).as(Form.class, form -> form);
     }
 
     @ParameterizedTest
@@ -37,7 +37,7 @@ class YamlFileTest {
         var file = folder.resolve("f.yaml");
         Files.write(file, TEXT.replace("\n", "\r\n").getBytes(Charset.forName(charset)));
         Form read = YamlFile.read(file).as(Form.class, form -> form);
-        assertThat(read).isEqualTo(MEANT);
+        assertThat(read).isEqualTo(EXPECTED);
     }
 
     @ParameterizedTest
@@ -48,8 +48,8 @@ class YamlFileTest {
                 "“driver”: local\nnodes: [a, b]",
                 "---\ndriver: local   # here\nnodes:\n- a\n- b\n\n\n",
             })
-    void whatPeopleTypeMeansTheSame(String text) {
-        assertThat(parse(text)).isEqualTo(MEANT);
+    void commonVariantsParseTheSame(String text) {
+        assertThat(parse(text)).isEqualTo(EXPECTED);
     }
 
     @ParameterizedTest
@@ -83,16 +83,16 @@ class YamlFileTest {
                     colour: a                   | f:1: unknown key 'colour'; known here: driver
                     {driver:a}                  | f:1: a space is missing after the colon
                     """)
-    void whatIsWrongIsToldInPlainWords(String text, String message) {
+    void errorsHaveReadableMessages(String text, String message) {
         assertThatThrownBy(() -> parse(text.replace(';', '\n')))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageStartingWith(message)
                 .message()
                 .doesNotContain("\n", "com.", "org.", "java.");
     }
 
     @Test
-    void nothingIsNestedWithoutEnd() {
+    void nestingDepthIsLimited() {
         assertThatThrownBy(() -> parse("nodes: " + "[".repeat(10_000)))
                 .hasMessage("f:1: lists and mappings are nested too deeply");
     }
@@ -108,8 +108,8 @@ class YamlFileTest {
     }
 
     @Test
-    void whatAFormRefusesIsToldWithItsLine() {
-        var file = YamlFile.of("f", new SavedText("\ndriver: moon", true));
+    void aValidationErrorNamesItsLine() {
+        var file = YamlFile.of("f", new DecodedText("\ndriver: moon", true));
         assertThatThrownBy(() -> file.as(Form.class, YamlFileTest::refuse))
                 .hasMessage("f:2: driver: 'moon' is too far");
     }

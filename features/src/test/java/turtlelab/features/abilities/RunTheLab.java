@@ -2,35 +2,35 @@ package turtlelab.features.abilities;
 
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
-import turtlelab.features.stage.Newcomers;
-import turtlelab.features.stage.Stage;
-import turtlelab.features.stage.StagedLab;
+import turtlelab.features.stage.MembershipFixture;
+import turtlelab.features.stage.LabSlot;
+import turtlelab.features.stage.ScenarioLab;
 
 /**
  * The Screenplay ability of an operator to start, kill, add and inspect nodes.
  */
 public final class RunTheLab implements Ability {
 
-    private final Stage stage;
+    private final LabSlot slot;
 
-    public RunTheLab(Stage stage) {
-        this.stage = stage;
+    public RunTheLab(LabSlot slot) {
+        this.slot = slot;
     }
 
     public static RunTheLab as(Actor actor) {
         return actor.abilityTo(RunTheLab.class);
     }
 
-    public Stage stage() {
-        return stage;
+    public LabSlot slot() {
+        return slot;
     }
 
-    public StagedLab lab() {
-        return stage.lab();
+    public ScenarioLab lab() {
+        return slot.lab();
     }
 
-    public Newcomers newcomers() {
-        return new Newcomers(stage.lab());
+    public MembershipFixture membership() {
+        return new MembershipFixture(slot.lab());
     }
 
     @Override

@@ -10,17 +10,17 @@ import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.HasTeardown;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.Stage;
-import turtlelab.features.stage.Typed;
-import turtlelab.labctl.cert.Bearer;
+import turtlelab.features.stage.LabSlot;
+import turtlelab.features.stage.RunningEtcdctl;
+import turtlelab.labctl.cert.CertSubject;
 
 /**
  * The Screenplay ability to run labctl's etcdctl, including background commands.
  */
 public final class UseATerminal implements Ability, HasTeardown {
 
-    private final Stage stage;
-    private final Map<Task, Typed> running = new LinkedHashMap<>();
+    private final LabSlot slot;
+    private final Map<Task, RunningEtcdctl> running = new LinkedHashMap<>();
     private String lease = "";
     private Optional<NodeSpec> first = Optional.empty();
 
@@ -33,8 +33,8 @@ public final class UseATerminal implements Ability, HasTeardown {
         LOCKING
     }
 
-    public UseATerminal(Stage stage) {
-        this.stage = stage;
+    public UseATerminal(LabSlot slot) {
+        this.slot = slot;
     }
 
     public static UseATerminal as(Actor actor) {
@@ -44,19 +44,19 @@ public final class UseATerminal implements Ability, HasTeardown {
     /**
  * Runs a command to completion; returns its output if it succeeded.
  */
-    public Optional<String> tryTo(String... words) {
-        return Typed.at(toTheLab(), words).result();
+    public Optional<String> tryRun(String... args) {
+        return RunningEtcdctl.inProcess(connectionFlags(), args).result();
     }
 
     /**
  * Runs a command that must succeed.
  * @throws AssertionError if it fails
  */
-    public String type(String... words) {
-        var typed = Typed.at(toTheLab(), words);
-        return typed.result()
+    public String run(String... args) {
+        var runningEtcdctl = RunningEtcdctl.inProcess(connectionFlags(), args);
+        return runningEtcdctl.result()
                 .orElseThrow(
-                        () -> new AssertionError(String.join(" ", words) + ": " + typed.said()));
+                        () -> new AssertionError(String.join(" ", args) + ": " + runningEtcdctl.output()));
     }
 
     /**
@@ -69,45 +69,45 @@ public final class UseATerminal implements Ability, HasTeardown {
     /**
  * Starts a background command.
  */
-    public void begin(Task task, String... words) {
-        running.put(task, Typed.at(toTheLab(), words));
+    public void begin(Task task, String... args) {
+        running.put(task, RunningEtcdctl.inProcess(connectionFlags(), args));
     }
 
     /**
  * Starts a command in a separate process, which can be killed.
  */
-    public void beginApart(Task task, String... words) {
-        running.put(task, Typed.apart(toTheLab(), words));
+    public void beginInChildProcess(Task task, String... args) {
+        running.put(task, RunningEtcdctl.forked(connectionFlags(), args));
     }
 
     /**
  * The latest command started for this task.
  * @throws IllegalStateException if there is none
  */
-    public Typed running(Task task) {
-        var typed = running.get(task);
-        if (typed == null) throw new IllegalStateException("nobody is " + task);
-        return typed;
+    public RunningEtcdctl running(Task task) {
+        var runningEtcdctl = running.get(task);
+        if (runningEtcdctl == null) throw new IllegalStateException("nobody is " + task);
+        return runningEtcdctl;
     }
 
-    private List<String> toTheLab() {
-        var live = stage.lab().live();
+    private List<String> connectionFlags() {
+        var live = slot.lab().live();
         var all = Stream.concat(first.stream(), live.lab().nodes().stream()).distinct();
         var endpoints =
                 "--endpoints="
                         + all.map(it -> live.urls(it).client()).collect(Collectors.joining(","));
-        var files = live.authority().files(Bearer.ROOT);
+        var files = live.authority().files(CertSubject.ROOT);
         return live.lab().tls()
                 ? List.of(
                         endpoints,
-                        "--cacert=" + files.authorities(),
+                        "--cacert=" + files.caFile(),
                         "--cert=" + files.certificate(),
                         "--key=" + files.key())
                 : List.of(endpoints);
     }
 
     /** Notes the lease that was granted last. */
-    public void hold(String id) {
+    public void rememberLease(String id) {
         lease = id;
     }
 
@@ -117,7 +117,7 @@ public final class UseATerminal implements Ability, HasTeardown {
 
     @Override
     public void tearDown() {
-        running.values().forEach(Typed::kill);
+        running.values().forEach(RunningEtcdctl::kill);
     }
 
     @Override

@@ -6,7 +6,7 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Ability;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.stage.Stage;
+import turtlelab.features.stage.LabSlot;
 import turtlelab.labctl.client.KeyValueClient;
 
 /**
@@ -14,12 +14,12 @@ import turtlelab.labctl.client.KeyValueClient;
  */
 public final class UseTheApi implements Ability {
 
-    private final Stage stage;
+    private final LabSlot slot;
     private final Map<String, String> acknowledged = new LinkedHashMap<>();
     private Optional<String> lastReply = Optional.empty();
 
-    public UseTheApi(Stage stage) {
-        this.stage = stage;
+    public UseTheApi(LabSlot slot) {
+        this.slot = slot;
     }
 
     public static UseTheApi as(Actor actor) {
@@ -30,7 +30,7 @@ public final class UseTheApi implements Ability {
  * A client for this node only.
  */
     public KeyValueClient at(NodeSpec turtle) {
-        return new KeyValueClient(stage.lab().live().client(turtle));
+        return new KeyValueClient(slot.lab().live().client(turtle));
     }
 
     /**
@@ -50,7 +50,7 @@ public final class UseTheApi implements Ability {
     /**
  * Records the latest response; empty for no value.
  */
-    public void hear(Optional<String> reply) {
+    public void recordReply(Optional<String> reply) {
         lastReply = reply;
     }
 

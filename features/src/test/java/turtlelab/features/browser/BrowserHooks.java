@@ -6,7 +6,7 @@ import io.cucumber.java.Before;
 import io.cucumber.java.Scenario;
 import java.io.IOException;
 import org.junit.jupiter.api.Assumptions;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * Cucumber hooks that enable browser scenarios and clean up after them.
@@ -15,9 +15,9 @@ public final class BrowserHooks {
 
     /** They bring their own lab, so another engine, driver or TLS would only repeat them. */
     @Before(value = "@in-a-browser", order = 1)
-    public void theyAreWanted() {
+    public void assumeEnabled() {
         if (!Boolean.getBoolean("lab.browser")) {
-            Thorough.only("the page in Chromium, also by -Dlab.browser");
+            ThoroughMode.only("the page in Chromium, also by -Dlab.browser");
         }
         Assumptions.assumeFalse(Boolean.getBoolean("lab.tls"), "skipped: played without TLS");
         if (!Chromium.isInstalled()) {
@@ -31,15 +31,15 @@ public final class BrowserHooks {
  * A passing scenario leaves its lab reusable, unless a tag says otherwise.
  */
     @After("@in-a-browser")
-    public void whatHasFailedMakesRoom(Scenario scenario) throws IOException, InterruptedException {
+    public void discardAfterFailure(Scenario scenario) throws IOException, InterruptedException {
         if (scenario.isFailed()) {
             try {
-                var page = Classroom.pageIfAny();
+                var page = BrowserFixture.pageIfAny();
                 if (page.isPresent()) {
-                    Screenshots.keep("failure-" + scenario.getLine(), page.get());
+                    Screenshots.save("failure-" + scenario.getLine(), page.get());
                 }
             } finally {
-                Classroom.clear();
+                BrowserFixture.clear();
             }
         }
     }
@@ -48,12 +48,12 @@ public final class BrowserHooks {
  * Runs after the failure screenshot: hooks of a lower order run later.
  */
     @After(value = "@uses-up-its-lab", order = 1)
-    public void whatIsUsedUpMakesRoom() throws IOException, InterruptedException {
-        Classroom.clear();
+    public void discardUsedLab() throws IOException, InterruptedException {
+        BrowserFixture.clear();
     }
 
     @AfterAll
-    public static void closeTheClassroom() throws IOException, InterruptedException {
-        Classroom.clear();
+    public static void closeFixture() throws IOException, InterruptedException {
+        BrowserFixture.clear();
     }
 }

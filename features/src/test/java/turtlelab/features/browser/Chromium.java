@@ -14,7 +14,7 @@ import org.openqa.selenium.logging.LogEntry;
 import org.openqa.selenium.logging.LogType;
 import org.openqa.selenium.logging.LoggingPreferences;
 import org.openqa.selenium.remote.RemoteWebDriver;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * The host's Chromium. Browser and driver are given by path, so Selenium downloads neither.
@@ -46,7 +46,7 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
     /**
  * Console messages since the last call: script errors and policy violations.
  */
-    List<String> complaints() {
+    List<String> consoleErrors() {
         return log(LogType.BROWSER);
     }
 
@@ -100,6 +100,6 @@ record Chromium(ChromeDriverService service, RemoteWebDriver driver) implements 
     }
 
     private static Optional<Path> program(String name) {
-        return Programs.ofThisMachine(System.getenv()).onPath(name);
+        return ProgramLocator.ofThisMachine(System.getenv()).onPath(name);
     }
 }

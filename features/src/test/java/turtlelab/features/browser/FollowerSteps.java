@@ -1,6 +1,6 @@
 package turtlelab.features.browser;
 
-import static turtlelab.features.browser.Classroom.theClassroom;
+import static turtlelab.features.browser.BrowserFixture.browserFixture;
 
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
@@ -79,6 +79,6 @@ public final class FollowerSteps {
     }
 
     private static ViewPage page() {
-        return theClassroom().page();
+        return browserFixture().page();
     }
 }

@@ -1,7 +1,7 @@
 package turtlelab.features.browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.features.browser.Classroom.theClassroom;
+import static turtlelab.features.browser.BrowserFixture.browserFixture;
 
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
@@ -14,21 +14,21 @@ import org.openqa.selenium.By;
  * Steps for the page as a whole: its text, its server and the lesson panel.
  */
 public final class PageSteps {
-    private static final int MOST_BYTES = 300_000;
+    private static final int MAX_BYTES = 300_000;
     private static final int RIGHT_TO_LEFT = 0x202e;
 
     @Given("no lab is up, and the view is open in a browser")
     public void noLab() throws IOException, InterruptedException {
-        Classroom.open(0);
+        BrowserFixture.open(0);
     }
 
     @Then("the page is pictured as {string}")
-    public void isPictured(String name) throws IOException {
-        Screenshots.keep(name, page());
+    public void takesScreenshot(String name) throws IOException {
+        Screenshots.save(name, page());
     }
 
     @When("she puts a key with the sign that turns text around")
-    public void putsATurningKey() {
+    public void putsARightToLeftKey() {
         page().fill("#key", "a" + Character.toString(RIGHT_TO_LEFT) + "b");
         page().press("Put");
     }
@@ -67,14 +67,14 @@ public final class PageSteps {
                 return performance.getEntries().filter((it) => it.initiatorType !== "fetch")
                   .reduce((sum, it) => sum + (it.decodedBodySize ?? 0), 0);
                 """;
-        assertThat((Long) page().driver().executeScript(script)).isBetween(1L, (long) MOST_BYTES);
+        assertThat((Long) page().driver().executeScript(script)).isBetween(1L, (long) MAX_BYTES);
     }
 
     @Then("the browser has reported nothing and asked no other host")
     public void isClean() throws IOException {
-        var own = "http://" + theClassroom().address().getAuthority() + "/";
-        var chromium = theClassroom().chromium();
-        assertThat(chromium.complaints()).allMatch(it -> it.startsWith(own + "events - Failed"));
+        var own = "http://" + browserFixture().address().getAuthority() + "/";
+        var chromium = browserFixture().chromium();
+        assertThat(chromium.consoleErrors()).allMatch(it -> it.startsWith(own + "events - Failed"));
         assertThat(chromium.requests())
                 .contains(own + "events")
                 .filteredOn(it -> it.startsWith("http") || it.startsWith("ws"))
@@ -83,7 +83,7 @@ public final class PageSteps {
 
     @When("labctl view ends")
     public void theViewEnds() throws InterruptedException {
-        theClassroom().lab().endPages();
+        browserFixture().lab().stopServers();
     }
 
     @Then("the page turns grey and says since when it has no news")
@@ -94,12 +94,12 @@ public final class PageSteps {
     @When("somebody types {string}")
     public void types(String command) throws IOException, InterruptedException {
         var words = List.of(command.split(" ", -1));
-        theClassroom().lab().type(words.subList(1, words.size()).toArray(String[]::new));
+        browserFixture().lab().run(words.subList(1, words.size()).toArray(String[]::new));
     }
 
     @When("labctl view starts again")
     public void theViewStarts() throws IOException {
-        theClassroom().startViewAgain();
+        browserFixture().startViewAgain();
     }
 
     @Then("the page is live again by itself")
@@ -143,6 +143,6 @@ public final class PageSteps {
     }
 
     private static ViewPage page() {
-        return theClassroom().page();
+        return browserFixture().page();
     }
 }

@@ -1,6 +1,6 @@
 package turtlelab.features.browser;
 
-import static turtlelab.features.browser.Classroom.theClassroom;
+import static turtlelab.features.browser.BrowserFixture.browserFixture;
 
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
@@ -13,16 +13,16 @@ public final class RoomSteps {
 
     @When("a teacher opens a room and its page")
     public void opens() throws IOException {
-        page().visit(theClassroom().lab().startRoom());
+        page().visit(browserFixture().lab().startRoom());
         page().await("the code is shown", () -> page().text("#code").contains("-"));
     }
 
     @When("{string} joins as the page says, and asks {string}")
     public void joins(String name, String question) throws IOException, InterruptedException {
-        var lab = theClassroom().lab();
+        var lab = browserFixture().lab();
         var code = page().text("#code");
-        lab.type("room", "join", page().text("#address"), "--code", code, "--name", name);
-        lab.type("room", "help", question);
+        lab.run("room", "join", page().text("#address"), "--code", code, "--name", name);
+        lab.run("room", "help", question);
     }
 
     @Then("the seats show {string}")
@@ -45,11 +45,11 @@ public final class RoomSteps {
 
     @Then("the learner reads {string} above her lesson")
     public void reads(String text) {
-        page().open(theClassroom().address());
+        page().open(browserFixture().address());
         page().awaitText("#notice", text);
     }
 
     private static ViewPage page() {
-        return theClassroom().page();
+        return browserFixture().page();
     }
 }

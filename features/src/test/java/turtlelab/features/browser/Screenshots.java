@@ -31,29 +31,29 @@ final class Screenshots {
     /**
  * Colours that agree in these bits share a palette entry.
  */
-    private static final int ALIKE = 0xf0f0f0;
+    private static final int COLOUR_MASK = 0xf0f0f0;
 
     private Screenshots() {}
 
     /**
  * Saves {@code view-NAME.png} in the report directory and attaches it to the running scenario.
  */
-    static void keep(String name, ViewPage page) throws IOException {
+    static void save(String name, ViewPage page) throws IOException {
         var report =
                 Path.of(System.getProperty("serenity.outputDirectory", "target/site/serenity"));
         var file = Files.createDirectories(report).resolve("view-" + name + ".png").toFile();
         var taken = ImageIO.read(new ByteArrayInputStream(page.screenshot()));
-        ImageIO.write(inFewColours(taken), "png", file);
+        ImageIO.write(quantize(taken), "png", file);
         TestSession.addEvent(new StepStartedEvent(ExecutedStepDescription.withTitle(name)));
         TestSession.addEvent(new StepFinishedEvent(List.of(new ScreenshotAndHtmlSource(file))));
     }
 
     /** The page has few colours, and the most frequent ones are enough for it. */
-    private static BufferedImage inFewColours(BufferedImage full) {
+    private static BufferedImage quantize(BufferedImage full) {
         int width = full.getWidth();
         int height = full.getHeight();
         var pixels = full.getRGB(0, 0, width, height, null, 0, width);
-        var palette = mostFrequent(pixels);
+        var palette = maxFrequent(pixels);
         var model =
                 new IndexColorModel(8, palette.length, palette, 0, false, -1, DataBuffer.TYPE_BYTE);
         var small = new BufferedImage(width, height, BufferedImage.TYPE_BYTE_INDEXED, model);
@@ -65,13 +65,13 @@ final class Screenshots {
         return small;
     }
 
-    private static int[] mostFrequent(int[] pixels) {
+    private static int[] maxFrequent(int[] pixels) {
         var counts = new HashMap<Integer, Integer>();
         Arrays.stream(pixels).forEach(pixel -> counts.merge(pixel, 1, Integer::sum));
         var unlike = new LinkedHashMap<Integer, Integer>();
         counts.entrySet().stream()
                 .sorted(Map.Entry.<Integer, Integer>comparingByValue().reversed())
-                .forEach(it -> unlike.putIfAbsent(it.getKey() & ALIKE, it.getKey()));
+                .forEach(it -> unlike.putIfAbsent(it.getKey() & COLOUR_MASK, it.getKey()));
         return unlike.values().stream().limit(COLOURS).mapToInt(Integer::intValue).toArray();
     }
 

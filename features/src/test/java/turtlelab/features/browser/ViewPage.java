@@ -14,13 +14,13 @@ import org.openqa.selenium.WebElement;
 import org.openqa.selenium.interactions.Actions;
 import org.openqa.selenium.remote.RemoteWebDriver;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.stage.Patience;
+import turtlelab.features.stage.ScenarioTimeouts;
 
 /**
  * The page object of the view. Nodes are read by their accessibility labels.
  */
 record ViewPage(RemoteWebDriver driver) {
-    private static final Duration LIMIT = Patience.ofSeconds(45);
+    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(45);
 
     /**
  * A node that reports itself as leader.
@@ -126,7 +126,7 @@ record ViewPage(RemoteWebDriver driver) {
         field.sendKeys(text);
     }
 
-    void strike(CharSequence key) {
+    void pressKey(CharSequence key) {
         new Actions(driver).sendKeys(key).perform();
     }
 
@@ -136,7 +136,7 @@ record ViewPage(RemoteWebDriver driver) {
 
     void await(String what, BooleanSupplier holds) {
         new FluentWait<>(holds)
-                .withTimeout(LIMIT)
+                .withTimeout(TIMEOUT)
                 .pollingEvery(Duration.ofMillis(100))
                 .ignoring(NoSuchElementException.class, StaleElementReferenceException.class)
                 .ignoring(ElementNotInteractableException.class)
@@ -151,8 +151,8 @@ record ViewPage(RemoteWebDriver driver) {
     /**
  * Uses one call, because the page may be redrawn between two.
  */
-    private List<String> all(String selector, String ofIt) {
-        var script = "return [...document.querySelectorAll(arguments[0])].map(it => " + ofIt + ")";
+    private List<String> all(String selector, String expression) {
+        var script = "return [...document.querySelectorAll(arguments[0])].map(it => " + expression + ")";
         return driver.executeScript(script, selector) instanceof List<?> found
                 ? found.stream().map(String::valueOf).toList()
                 : List.of();

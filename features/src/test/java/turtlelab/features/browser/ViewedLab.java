@@ -14,17 +14,17 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.openqa.selenium.io.FileHandler;
 import org.openqa.selenium.support.ui.FluentWait;
-import turtlelab.features.stage.Built;
-import turtlelab.features.stage.Patience;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.features.stage.BuiltPrograms;
+import turtlelab.features.stage.ScenarioTimeouts;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * A lab on its own seat and its {@code labctl view}, both driven through the command line.
  */
 final class ViewedLab {
     private static final String SEAT = "87";
-    private static final Duration LIMIT = Patience.ofSeconds(120);
-    private static final Duration CALL = Patience.ofSeconds(10);
+    private static final Duration TIMEOUT = ScenarioTimeouts.ofSeconds(120);
+    private static final Duration CALL_TIMEOUT = ScenarioTimeouts.ofSeconds(10);
     private static final Pattern ADDRESS = Pattern.compile("http://\\S+#token=\\w{32}");
 
     private final Path folder;
@@ -32,10 +32,10 @@ final class ViewedLab {
 
     /** Begins without a lab and without a lesson, whatever an earlier run has left. */
     ViewedLab() throws IOException, InterruptedException {
-        var home = Programs.home().orElseThrow();
+        var home = ProgramLocator.home().orElseThrow();
         folder = home.resolve("features/target/viewed");
         if (Files.exists(folder.resolve(".lab-" + SEAT))) {
-            type("down");
+            run("down");
         }
         FileHandler.delete(folder.toFile());
         Files.copy(home.resolve("lab.yaml"), Files.createDirectories(folder).resolve("lab.yaml"));
@@ -44,15 +44,15 @@ final class ViewedLab {
     /**
  * Runs a command that must succeed, and returns its output.
  */
-    String type(String... words) throws IOException, InterruptedException {
-        var said = folder.resolve("said");
-        var process = start(said, words);
-        boolean ended = process.waitFor(LIMIT);
+    String run(String... args) throws IOException, InterruptedException {
+        var outputFile = folder.resolve("said");
+        var process = start(outputFile, args);
+        boolean ended = process.waitFor(TIMEOUT);
         process.destroyForcibly();
         assertThat(ended && process.exitValue() == 0)
-                .as(() -> "labctl " + String.join(" ", words) + ": " + read(said))
+                .as(() -> "labctl " + String.join(" ", args) + ": " + read(outputFile))
                 .isTrue();
-        return read(said);
+        return read(outputFile);
     }
 
     /** Starts the view, on any port if that is 0, and returns the address that it prints. */
@@ -68,37 +68,37 @@ final class ViewedLab {
     /**
  * Stops the view, and the room if one is open.
  */
-    void endPages() throws InterruptedException {
+    void stopServers() throws InterruptedException {
         servers.forEach(Process::destroy);
         for (var server : servers) {
-            assertThat(server.waitFor(LIMIT)).as("the server of a page ends").isTrue();
+            assertThat(server.waitFor(TIMEOUT)).as("the server of a page ends").isTrue();
         }
         servers.clear();
     }
 
-    private URI serve(String... words) throws IOException {
-        var said = folder.resolve(words[0]);
-        servers.add(start(said, words));
-        new FluentWait<>(said)
-                .withTimeout(LIMIT)
+    private URI serve(String... args) throws IOException {
+        var outputFile = folder.resolve(args[0]);
+        servers.add(start(outputFile, args));
+        new FluentWait<>(outputFile)
+                .withTimeout(TIMEOUT)
                 .pollingEvery(Duration.ofMillis(100))
-                .withMessage(() -> "labctl " + words[0] + " says: " + read(said))
+                .withMessage(() -> "labctl " + args[0] + " says: " + read(outputFile))
                 .until(file -> ADDRESS.matcher(read(file)).find());
-        return URI.create(ADDRESS.matcher(read(said)).results().findFirst().orElseThrow().group());
+        return URI.create(ADDRESS.matcher(read(outputFile)).results().findFirst().orElseThrow().group());
     }
 
-    private Process start(Path said, String... words) throws IOException {
-        var labctl = Built.program("labctl/bin/labctl").toString();
+    private Process start(Path outputFile, String... args) throws IOException {
+        var labctl = BuiltPrograms.program("labctl/bin/labctl").toString();
         var builder =
-                new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(words)).toList());
+                new ProcessBuilder(Stream.concat(Stream.of(labctl), Stream.of(args)).toList());
         builder.environment().put("LAB_SEAT", SEAT);
-        if (words[0].equals("ctl")) { // the default timeout may be too short while a browser runs
-            builder.environment().put("ETCDCTL_DIAL_TIMEOUT", CALL.toSeconds() + "s");
-            builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", CALL.toSeconds() + "s");
+        if (args[0].equals("ctl")) { // the default timeout may be too short while a browser runs
+            builder.environment().put("ETCDCTL_DIAL_TIMEOUT", CALL_TIMEOUT.toSeconds() + "s");
+            builder.environment().put("ETCDCTL_COMMAND_TIMEOUT", CALL_TIMEOUT.toSeconds() + "s");
         }
         return builder.directory(folder.toFile())
                 .redirectErrorStream(true)
-                .redirectOutput(said.toFile())
+                .redirectOutput(outputFile.toFile())
                 .start();
     }
 

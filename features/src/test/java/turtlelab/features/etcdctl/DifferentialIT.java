@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.Ran;
-import turtlelab.ctl.RealEtcd;
-import turtlelab.join.base.Thorough;
+import turtlelab.ctl.EtcdctlResult;
+import turtlelab.ctl.SingleEtcd;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * A differential test that runs {@code differential.txt} with Debian's etcdctl and ours, each against a fresh etcd and a fresh turtled. Stdout, stderr and exit code must be equal for all four pairs. {@code differential.said} holds the upstream output; {@code -Detcdctl.record=true} regenerates it with this host's programs.
@@ -26,113 +26,113 @@ import turtlelab.join.base.Thorough;
 class DifferentialIT {
 
     private static final Pattern GRANT = Pattern.compile("lease (\\p{XDigit}{16}) granted");
-    private static final Path SAID =
+    private static final Path GOLDEN_FILE =
             Path.of("src/test/resources/turtlelab/features/etcdctl/differential.said");
     private static final String MIXED = "a pair of one original and one of ours";
 
-    private static final List<CtlLine> LINES = CtlLine.read("differential.txt");
-    private static final List<CtlLine> V2 =
+    private static final List<EtcdctlCase> LINES = EtcdctlCase.read("differential.txt");
+    private static final List<EtcdctlCase> V2 =
             LINES.stream().filter(it -> it.api().equals("2")).toList();
-    private static final List<CtlLine> V3 = LINES.subList(V2.size(), LINES.size());
+    private static final List<EtcdctlCase> V3 = LINES.subList(V2.size(), LINES.size());
 
     @TempDir Path folder;
 
     /** An etcdctl. */
     private interface Program {
-        Ran run(Map<String, String> environment, String input, List<String> words)
+        EtcdctlResult run(Map<String, String> environment, String input, List<String> words)
                 throws InterruptedException;
     }
 
     @Test
     @Order(1)
-    void theOriginalsSayWhatIsRecorded() throws Exception {
+    void upstreamMatchesTheGoldenFile() throws Exception {
         boolean records = Boolean.getBoolean("etcdctl.record");
         if (!records) {
             assumeOriginals("the originals alone");
         }
-        var said = onEtcd(Ran::debians);
+        var output = onEtcd(EtcdctlResult::debians);
         if (records) {
-            said.write(SAID);
+            output.write(GOLDEN_FILE);
         }
-        assertOriginal(said);
+        assertOriginal(output);
     }
 
     @Test
-    void ourEtcdctlAtTurtledSaysWhatTheOriginalsSay() throws Exception {
-        assertOriginal(onTurtled(Ran::ours));
+    void ourEtcdctlOnTurtledMatchesUpstream() throws Exception {
+        assertOriginal(onTurtled(EtcdctlResult::ours));
     }
 
     @Test
-    void soDoesDebiansEtcdctlAtTurtled() throws Exception {
+    void debiansEtcdctlOnTurtledMatchesUpstream() throws Exception {
         assumeOriginals(MIXED);
-        assertOriginal(onTurtled(Ran::debians));
+        assertOriginal(onTurtled(EtcdctlResult::debians));
     }
 
     @Test
-    void soDoesOurEtcdctlAtEtcd() throws Exception {
+    void ourEtcdctlOnEtcdMatchesUpstream() throws Exception {
         assumeOriginals(MIXED);
-        assertOriginal(onEtcd(Ran::ours));
+        assertOriginal(onEtcd(EtcdctlResult::ours));
     }
 
     @Test
-    void turtledTellsTheRevisionOfItsAccountsAsLaterEtcdsDo() throws InterruptedException {
-        try (var node = OwnNode.start(folder)) {
-            assertThat(said(node, "auth status"))
+    void turtledReportsTheAuthRevisionLikeNewerEtcd() throws InterruptedException {
+        try (var node = StandaloneTurtled.start(folder)) {
+            assertThat(output(node, "auth status"))
                     .isEqualTo("Authentication Status: false\nAuthRevision: 1\n");
-            said(node, "user add root:pw");
-            said(node, "auth enable");
-            assertThat(said(node, "auth status --user root:pw -w json"))
+            output(node, "user add root:pw");
+            output(node, "auth enable");
+            assertThat(output(node, "auth status --user root:pw -w json"))
                     .endsWith("},\"enabled\":true,\"authRevision\":4}\n");
         }
     }
 
-    private static String said(OwnNode node, String line) {
+    private static String output(StandaloneTurtled node, String line) {
         var words = line + " --command-timeout 60s --endpoints " + node.url();
-        return Ran.ours(Map.of(), words.split(" ")).out();
+        return EtcdctlResult.ours(Map.of(), words.split(" ")).out();
     }
 
     private static void assumeOriginals(String what) {
-        Thorough.only(what);
+        ThoroughMode.only(what);
         var reason = "etcd and etcdctl are not installed: no comparison with the original";
-        if (!RealEtcd.isInstalled()) System.err.println("skipped: " + reason);
-        assumeTrue(RealEtcd.isInstalled(), reason);
+        if (!SingleEtcd.isInstalled()) System.err.println("skipped: " + reason);
+        assumeTrue(SingleEtcd.isInstalled(), reason);
     }
 
-    private static void assertOriginal(Answers actual) throws IOException {
-        assertThat(actual.differencesFrom(Answers.read(SAID)))
+    private static void assertOriginal(RecordedOutputs actual) throws IOException {
+        assertThat(actual.differencesFrom(RecordedOutputs.read(GOLDEN_FILE)))
                 .as("after a change of the command lines, -Detcdctl.record=true")
                 .isEmpty();
     }
 
-    private Answers onEtcd(Program program) throws Exception {
-        try (var etcd = RealEtcd.start(folder)) {
-            return new Answers(play(LINES, program, etcd.url()));
+    private RecordedOutputs onEtcd(Program program) throws Exception {
+        try (var etcd = SingleEtcd.start(folder)) {
+            return new RecordedOutputs(runAll(LINES, program, etcd.url()));
         }
     }
 
     /**
  * Uses a fresh node for each API; the v2 cases come first.
  */
-    private Answers onTurtled(Program program) throws Exception {
-        var said = new ArrayList<String>();
+    private RecordedOutputs onTurtled(Program program) throws Exception {
+        var output = new ArrayList<String>();
         for (var lines : List.of(V2, V3)) {
-            try (var node = OwnNode.start(Files.createTempDirectory(folder, "turtled"))) {
-                said.addAll(play(lines, program, node.url()));
+            try (var node = StandaloneTurtled.start(Files.createTempDirectory(folder, "turtled"))) {
+                output.addAll(runAll(lines, program, node.url()));
             }
         }
-        return new Answers(said);
+        return new RecordedOutputs(output);
     }
 
-    private static List<String> play(List<CtlLine> lines, Program program, String url)
+    private static List<String> runAll(List<EtcdctlCase> lines, Program program, String url)
             throws InterruptedException {
         var lease = "none";
         var shown = new ArrayList<String>();
         for (var line : lines) {
-            var words = line.wordsAt(url, lease);
-            var ran = program.run(line.environmentAt(url), line.input(), words);
-            var grant = GRANT.matcher(ran.out());
+            var words = line.argsAt(url, lease);
+            var etcdctlResult = program.run(line.environmentAt(url), line.input(), words);
+            var grant = GRANT.matcher(etcdctlResult.out());
             lease = grant.find() ? grant.group(1) : lease;
-            shown.add(Answers.block(line, line.shown(ran)));
+            shown.add(RecordedOutputs.block(line, line.comparedText(etcdctlResult)));
         }
         return shown;
     }

@@ -18,9 +18,9 @@ import java.util.concurrent.Future;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.Ran;
-import turtlelab.ctl.RealEtcd;
-import turtlelab.join.base.Thorough;
+import turtlelab.ctl.EtcdctlResult;
+import turtlelab.ctl.SingleEtcd;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * A differential test of the long-running v2 commands: Debian's etcdctl and ours must print identical output on an etcd and a turtled with the same history.
@@ -28,7 +28,7 @@ import turtlelab.join.base.Thorough;
 class V2WatchIT {
 
     private static final Map<String, String> V2 = Map.of("ETCDCTL_API", "2");
-    private static final int AT_ONCE = 6;
+    private static final int PARALLELISM = 6;
 
     @TempDir Path folder;
 
@@ -49,22 +49,22 @@ class V2WatchIT {
         }
 
         String theirs(String url) throws Exception {
-            return shown(Lasting.debians(lines, V2, "", at(url)), url);
+            return shown(StreamingRun.debians(lines, V2, "", at(url)), url);
         }
 
         String ours(String url) throws Exception {
-            return shown(Lasting.ours(lines, V2, "", at(url)), url);
+            return shown(StreamingRun.ours(lines, V2, "", at(url)), url);
         }
 
-        private static String shown(Ran ran, String url) {
-            return ran.toString().replace(url, "URL").replaceAll("\\b[0-9a-f]{14,16}\\b", "ID");
+        private static String shown(EtcdctlResult result, String url) {
+            return result.toString().replace(url, "URL").replaceAll("\\b[0-9a-f]{14,16}\\b", "ID");
         }
     }
 
     /**
  * The output of the four client and server pairs.
  */
-    private record Four(Line line, Future<String> expected, List<Future<String>> others) {
+    private record Outputs(Line line, Future<String> expected, List<Future<String>> others) {
 
         void compare(SoftAssertions softly) throws Exception {
             for (var other : others) {
@@ -74,11 +74,11 @@ class V2WatchIT {
     }
 
     @Test
-    void whateverGoesOnSaysTheSameHoweverItIsPaired() throws Exception {
-        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
+    void longRunningCommandsPrintTheSameForAllPairs() throws Exception {
+        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd and etcdctl are not installed");
         var softly = new SoftAssertions();
-        try (var etcd = RealEtcd.start(Files.createDirectory(folder.resolve("etcd")));
-                var node = OwnNode.start(Files.createDirectory(folder.resolve("turtled")))) {
+        try (var etcd = SingleEtcd.start(Files.createDirectory(folder.resolve("etcd")));
+                var node = StandaloneTurtled.start(Files.createDirectory(folder.resolve("turtled")))) {
             write(etcd.url());
             write(node.url());
             compare(softly, etcd.url(), node.url());
@@ -88,24 +88,24 @@ class V2WatchIT {
 
     private static void compare(SoftAssertions softly, String etcd, String turtled)
             throws Exception {
-        try (var threads = Executors.newFixedThreadPool(AT_ONCE)) {
-            for (var four : lines().stream().map(it -> four(it, threads, etcd, turtled)).toList()) {
-                four.compare(softly);
+        try (var threads = Executors.newFixedThreadPool(PARALLELISM)) {
+            for (var runPairs : lines().stream().map(it -> runPairs(it, threads, etcd, turtled)).toList()) {
+                runPairs.compare(softly);
             }
         }
     }
 
-    private static Four four(Line line, ExecutorService threads, String etcd, String turtled) {
+    private static Outputs runPairs(Line line, ExecutorService threads, String etcd, String turtled) {
         List<Callable<String>> others =
                 List.of(
                         () -> line.ours(turtled),
                         () -> line.ours(etcd),
                         () -> line.theirs(turtled));
         var expected = threads.submit(() -> line.theirs(etcd));
-        return new Four(
+        return new Outputs(
                 line,
                 expected,
-                others.stream().limit(Thorough.times(1, 3)).map(threads::submit).toList());
+                others.stream().limit(ThoroughMode.times(1, 3)).map(threads::submit).toList());
     }
 
     /**
@@ -122,8 +122,8 @@ class V2WatchIT {
                         "set f 5")) {
             var all = new ArrayList<>(List.of("--endpoints", url, "--timeout", "20s"));
             all.addAll(List.of(words.split(" ", -1)));
-            var ran = Ran.ours(V2, "", all);
-            if (ran.exitCode() != 0) throw new IllegalStateException(ran.toString());
+            var result = EtcdctlResult.ours(V2, "", all);
+            if (result.exitCode() != 0) throw new IllegalStateException(result.toString());
         }
     }
 

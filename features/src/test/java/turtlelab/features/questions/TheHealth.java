@@ -4,7 +4,7 @@ import java.util.List;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.labctl.lab.look.Health;
+import turtlelab.labctl.lab.look.NodeHealth;
 import turtlelab.labctl.lab.look.NodeReport;
 
 /**
@@ -14,7 +14,7 @@ public final class TheHealth {
 
     private TheHealth() {}
 
-    public static Question<Health> of(NodeSpec turtle) {
+    public static Question<NodeHealth> of(NodeSpec turtle) {
         return Question.about("the health of " + turtle.name())
                 .answeredBy(
                         actor -> NodeReport.of(RunTheLab.as(actor).lab().live(), turtle).health());
@@ -23,7 +23,7 @@ public final class TheHealth {
     /**
  * The nodes that are not healthy.
  */
-    public static Question<List<String>> ofTheUnwell() {
+    public static Question<List<String>> unhealthyNodes() {
         return Question.about("the turtles that are not healthy")
                 .answeredBy(
                         actor -> {

@@ -14,8 +14,8 @@ import turtlelab.join.base.Deadline;
  */
 public final class TheKeys {
 
-    private static final int UNANSWERED = -1;
-    private static final Duration PAUSE = Duration.ofMillis(100);
+    private static final int NO_RESPONSE = -1;
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     private TheKeys() {}
 
@@ -30,7 +30,7 @@ public final class TheKeys {
     /**
  * Whether all keys disappear in time, and no read finds only some of them.
  */
-    public static Question<Boolean> goTogether(List<String> keys, Duration limit) {
+    public static Question<Boolean> disappearTogether(List<String> keys, Duration limit) {
         return Question.about("%s go together within %s".formatted(keys, limit))
                 .answeredBy(actor -> isSeen(actor, keys, limit, found -> found == 0));
     }
@@ -41,10 +41,10 @@ public final class TheKeys {
         try {
             return Deadline.in(limit, time)
                     .await(
-                            PAUSE,
+                            POLL_INTERVAL,
                             () -> {
                                 int found = count(actor, keys);
-                                if (found == UNANSWERED) {
+                                if (found == NO_RESPONSE) {
                                     return false;
                                 }
                                 if (found > 0 && found < keys.size()) {
@@ -61,8 +61,8 @@ public final class TheKeys {
     /** How many of them are there, by one linearizable read. */
     private static int count(Actor actor, List<String> keys) {
         var prefix = keys.getFirst().substring(0, keys.getFirst().indexOf('/') + 1);
-        var found = UseATerminal.as(actor).tryTo("get", prefix, "--prefix", "--keys-only");
+        var found = UseATerminal.as(actor).tryRun("get", prefix, "--prefix", "--keys-only");
         return found.map(it -> (int) keys.stream().filter(it.lines().toList()::contains).count())
-                .orElse(UNANSWERED);
+                .orElse(NO_RESPONSE);
     }
 }

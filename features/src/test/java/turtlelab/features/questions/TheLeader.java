@@ -5,7 +5,7 @@ import java.util.Optional;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.features.stage.StagedLab;
+import turtlelab.features.stage.ScenarioLab;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.look.NodeReport;
 
@@ -19,7 +19,7 @@ public final class TheLeader {
     /**
  * The node that reports itself as leader.
  */
-    public static Optional<NodeSpec> of(StagedLab lab) {
+    public static Optional<NodeSpec> of(ScenarioLab lab) {
         return lab.turtles().stream()
                 .filter(turtle -> NodeReport.of(lab.live(), turtle).isLeader())
                 .findFirst();
@@ -35,7 +35,7 @@ public final class TheLeader {
                         });
     }
 
-    private static List<Optional<NodeStatus>> statusOfOthers(StagedLab lab, NodeSpec lost) {
+    private static List<Optional<NodeStatus>> statusOfOthers(ScenarioLab lab, NodeSpec lost) {
         return lab.turtles().stream()
                 .filter(turtle -> !turtle.equals(lost))
                 .map(turtle -> NodeReport.of(lab.live(), turtle).status())

@@ -5,7 +5,7 @@ import java.util.stream.Collectors;
 import java.util.stream.StreamSupport;
 import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.abilities.SpeakV2;
+import turtlelab.features.abilities.UseTheV2Api;
 
 /**
  * Questions about v2 keys and the outcome of v2 requests.
@@ -15,12 +15,12 @@ public final class TheV2Key {
     private TheV2Key() {}
 
     /** Whether there is such a key, by a quorum read at one turtle. */
-    public static Question<Boolean> isThere(String key, NodeSpec turtle) {
+    public static Question<Boolean> exists(String key, NodeSpec turtle) {
         return Question.about("whether %s is there".formatted(key))
                 .answeredBy(
                         actor ->
-                                SpeakV2.as(actor)
-                                        .ask(turtle, "GET", key, "quorum=true")
+                                UseTheV2Api.as(actor)
+                                        .send(turtle, "GET", key, "quorum=true")
                                         .has("node"));
     }
 
@@ -30,7 +30,7 @@ public final class TheV2Key {
                 .answeredBy(
                         actor -> {
                             var form = "sorted=true&quorum=true";
-                            var listed = SpeakV2.as(actor).ask(turtle, "GET", directory, form);
+                            var listed = UseTheV2Api.as(actor).send(turtle, "GET", directory, form);
                             var nodes = listed.path("node").path("nodes");
                             return StreamSupport.stream(nodes.spliterator(), false)
                                     .map(node -> node.path("value").asText())
@@ -41,14 +41,14 @@ public final class TheV2Key {
     /**
  * The value that the watch returned.
  */
-    public static Question<String> heardWithin(Duration limit) {
-        return Question.about("what was heard").answeredBy(actor -> SpeakV2.as(actor).heard(limit));
+    public static Question<String> watchedWithin(Duration limit) {
+        return Question.about("what was heard").answeredBy(actor -> UseTheV2Api.as(actor).watchedValue(limit));
     }
 
     /**
  * The outcome of the last request.
  */
-    public static Question<String> told() {
-        return Question.about("what was told").answeredBy(actor -> SpeakV2.as(actor).told());
+    public static Question<String> lastOutcome() {
+        return Question.about("what was told").answeredBy(actor -> UseTheV2Api.as(actor).lastOutcome());
     }
 }

@@ -8,7 +8,7 @@ import net.serenitybdd.screenplay.Question;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
-import turtlelab.labctl.client.Answer;
+import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.client.KeyValueClient.Consistency;
 
 /**
@@ -41,8 +41,8 @@ public final class TheValue {
     private static Optional<String> read(
             Actor actor, String key, NodeSpec turtle, Consistency consistency) {
         return switch (UseTheApi.as(actor).at(turtle).get(key, consistency)) {
-            case Answer.Given<Optional<String>>(var value) -> value;
-            case Answer.Missing<Optional<String>> _ -> Optional.empty();
+            case NodeResult.Success<Optional<String>>(var value) -> value;
+            case NodeResult.Failure<Optional<String>> _ -> Optional.empty();
         };
     }
 
@@ -65,7 +65,7 @@ public final class TheValue {
     }
 
     private static List<String> lost(UseTheApi client, NodeSpec turtle) {
-        var there = client.at(turtle).getAll().found().orElse(Map.of());
+        var there = client.at(turtle).getAll().toOptional().orElse(Map.of());
         return client.acknowledged().entrySet().stream()
                 .filter(put -> !put.getValue().equals(there.get(put.getKey())))
                 .map(put -> put.getKey() + " at " + turtle.name())

@@ -15,7 +15,7 @@ import turtlelab.join.base.Deadline;
 
 /** A lab in a folder of its own, driven through the labctl launcher as a user would. */
 public final class CommandLineLab implements AutoCloseable {
-    private static final Duration COMMAND_TIMEOUT = Patience.ofSeconds(150);
+    private static final Duration COMMAND_TIMEOUT = ScenarioTimeouts.ofSeconds(150);
 
     private final Path folder;
 
@@ -48,7 +48,7 @@ public final class CommandLineLab implements AutoCloseable {
     /** Starts a command; only one may run at a time. */
     public Process start(String line) throws IOException {
         var command = new ArrayList<>(List.of(line.split(" ", -1)));
-        command.addFirst(Built.program("labctl/bin/labctl").toString());
+        command.addFirst(BuiltPrograms.program("labctl/bin/labctl").toString());
         var builder = new ProcessBuilder(command).directory(folder.toFile());
         builder.environment().put("LAB_ROSTER", folder.toString());
         return builder.redirectErrorStream(true)

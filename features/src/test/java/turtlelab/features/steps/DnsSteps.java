@@ -9,12 +9,12 @@ import io.cucumber.java.en.When;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.random.RandomGenerator;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.features.stage.DomainStage;
-import turtlelab.features.stage.DomainStage.Creation;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.features.stage.DnsLabFixture;
+import turtlelab.features.stage.DnsLabFixture.Creation;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.srv.DnsFailure;
+import turtlelab.join.srv.DnsLookupException;
 import turtlelab.join.srv.SrvEndpoints;
 
 /**
@@ -23,61 +23,61 @@ import turtlelab.join.srv.SrvEndpoints;
 public final class DnsSteps {
     private static final Duration READY_WITHIN = Duration.ofSeconds(30);
 
-    private Optional<DomainStage> stage = Optional.empty();
+    private Optional<DnsLabFixture> fixture = Optional.empty();
     private String failure = "it did not fail";
 
     @After
     public void close() throws InterruptedException {
-        if (stage.isPresent()) {
-            stage.get().close();
+        if (fixture.isPresent()) {
+            fixture.get().close();
         }
     }
 
-    private DomainStage stage() {
-        return stage.orElseThrow(() -> new IllegalStateException("there is no name server"));
+    private DnsLabFixture fixture() {
+        return fixture.orElseThrow(() -> new IllegalStateException("there is no name server"));
     }
 
     @Given("a name server for the lab's domain")
     public void aNameServer() {
-        stage = Optional.of(new DomainStage(Duration.ZERO));
+        fixture = Optional.of(new DnsLabFixture(Duration.ZERO));
     }
 
     @Given("a name server that the second node sees {int} seconds late")
     public void aLateNameServer(int seconds) {
-        stage = Optional.of(new DomainStage(Duration.ofSeconds(seconds)));
+        fixture = Optional.of(new DnsLabFixture(Duration.ofSeconds(seconds)));
     }
 
     @When("a cluster of {int} is created by DNS")
     public void isCreated(int size) throws InterruptedException {
-        stage().create(new Creation(size, READY_WITHIN, false));
+        fixture().create(new Creation(size, READY_WITHIN, false));
     }
 
     @When("a cluster of {int} is created by DNS with {int} seconds for DNS")
-    public void isCreatedInVain(int size, int seconds) throws InterruptedException {
+    public void creationFails(int size, int seconds) throws InterruptedException {
         try {
-            stage().create(new Creation(size, Duration.ofSeconds(seconds), false));
-        } catch (LabFailure e) {
+            fixture().create(new Creation(size, Duration.ofSeconds(seconds), false));
+        } catch (LabException e) {
             failure = String.valueOf(e.getMessage());
         }
     }
 
     @When("a cluster of {int} is created by DNS, one node after the other")
     public void isCreatedOneByOne(int size) throws InterruptedException {
-        stage().create(new Creation(size, READY_WITHIN, true));
+        fixture().create(new Creation(size, READY_WITHIN, true));
     }
 
     @Then("the domain leads to one cluster with {int} members")
     public void leadsToOneCluster(int members) throws InterruptedException {
-        assertThat(stage().remarks())
+        assertThat(fixture().findings())
                 .containsExactly(
                         "%s leads to one cluster with %d members, all in DNS"
-                                .formatted(DomainStage.DOMAIN, members));
+                                .formatted(DnsLabFixture.DOMAIN, members));
     }
 
     @Then("a client that knows only the domain finds {int} endpoints")
-    public void findsEndpoints(int count) throws DnsFailure {
-        var srv = new SrvEndpoints(stage().dns(Optional.empty()), RandomGenerator.getDefault());
-        assertThat(srv.find(DomainStage.DOMAIN, "", true)).hasSize(count);
+    public void findsEndpoints(int count) throws DnsLookupException {
+        var srv = new SrvEndpoints(fixture().dns(Optional.empty()), RandomGenerator.getDefault());
+        assertThat(srv.find(DnsLabFixture.DOMAIN, "", true)).hasSize(count);
     }
 
     @Then("the creation fails: {string}")
@@ -87,7 +87,7 @@ public final class DnsSteps {
 
     @Then("the domain is empty")
     public void isEmpty() {
-        assertThat(stage().records()).isZero();
+        assertThat(fixture().records()).isZero();
     }
 
     @Then("within {limit} labctl finds {string}")
@@ -99,7 +99,7 @@ public final class DnsSteps {
 
     private boolean isFound(String what) {
         try {
-            return stage().remarks().stream().anyMatch(it -> it.contains(what));
+            return fixture().findings().stream().anyMatch(it -> it.contains(what));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

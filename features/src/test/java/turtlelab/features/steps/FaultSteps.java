@@ -3,7 +3,7 @@ package turtlelab.features.steps;
 import static net.serenitybdd.screenplay.EventualConsequence.eventually;
 import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
 import static org.hamcrest.Matchers.is;
-import static turtlelab.features.steps.Words.theOperator;
+import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
@@ -15,12 +15,12 @@ import org.junit.jupiter.api.Assumptions;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.questions.TheHealth;
 import turtlelab.features.questions.TheLeader;
-import turtlelab.features.stage.Stage;
-import turtlelab.features.tasks.Break;
+import turtlelab.features.stage.LabSlot;
+import turtlelab.features.tasks.BreakTheLab;
 import turtlelab.features.tasks.ReadAcrossAPause;
-import turtlelab.labctl.fault.Means;
-import turtlelab.labctl.fault.kind.Wish;
-import turtlelab.labctl.lab.look.Health;
+import turtlelab.labctl.fault.SupportedFaults;
+import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.lab.look.NodeHealth;
 
 /**
  * Steps that inject and heal faults.
@@ -31,31 +31,31 @@ public final class FaultSteps {
 
     @When("{turtle} is killed")
     public void isKilled(NodeSpec turtle) {
-        theOperator().attemptsTo(Break.byKilling(List.of(turtle)));
+        theOperator().attemptsTo(BreakTheLab.byKilling(List.of(turtle)));
     }
 
     @When("{turtle} and {turtle} are killed")
     public void areKilled(NodeSpec one, NodeSpec other) {
-        theOperator().attemptsTo(Break.byKilling(List.of(one, other)));
+        theOperator().attemptsTo(BreakTheLab.byKilling(List.of(one, other)));
     }
 
     @When("every turtle is killed")
     public void allAreKilled() {
-        theOperator().attemptsTo(Break.byKilling(Stage.theStage().lab().turtles()));
+        theOperator().attemptsTo(BreakTheLab.byKilling(LabSlot.currentSlot().lab().turtles()));
     }
 
     @When("the leader is killed")
     public void theLeaderIsKilled() {
-        theOperator().attemptsTo(Break.byKilling(List.of(theLeader())));
+        theOperator().attemptsTo(BreakTheLab.byKilling(List.of(theLeader())));
     }
 
     @When("the leader is paused")
     public void theLeaderIsPaused() {
-        theOperator().attemptsTo(Break.byPausing(theLeader()));
+        theOperator().attemptsTo(BreakTheLab.byPausing(theLeader()));
     }
 
     @When("{client} asks the paused leader for {string}, which then goes on")
-    public void asksAcrossThePause(Actor client, String key) {
+    public void readsAcrossThePause(Actor client, String key) {
         client.attemptsTo(ReadAcrossAPause.of(key, lostLeader()));
     }
 
@@ -64,26 +64,26 @@ public final class FaultSteps {
  */
     @When("the fault {string} is injected")
     @When("the fault {string} strikes")
-    public void strikes(String fault) {
-        var lab = Stage.theStage().lab();
-        var objection = new Means(lab.live()).objection(Wish.parse(fault));
+    public void isInjected(String fault) {
+        var lab = LabSlot.currentSlot().lab();
+        var objection = new SupportedFaults(lab.live()).unsupportedReason(FaultSpec.parse(fault));
         Assumptions.assumeTrue(objection.isEmpty(), () -> "skipped: " + objection.orElse(""));
         oldLeader = TheLeader.of(lab);
-        theOperator().attemptsTo(Break.with(fault));
+        theOperator().attemptsTo(BreakTheLab.with(fault));
     }
 
     @Then("within {limit} the old leader has stepped down")
     public void hasSteppedDown(Duration limit) {
         theOperator()
                 .should(
-                        eventually(seeThat(TheHealth.of(lostLeader()), is(Health.UNHEALTHY)))
+                        eventually(seeThat(TheHealth.of(lostLeader()), is(NodeHealth.UNHEALTHY)))
                                 .waitingForNoLongerThan(limit.toMillis())
                                 .milliseconds());
     }
 
     @When("the lab is healed")
     public void isHealed() {
-        theOperator().attemptsTo(Break.noMore());
+        theOperator().attemptsTo(BreakTheLab.healAll());
     }
 
     @Then("within {limit} the others agree on a new leader")
@@ -96,7 +96,7 @@ public final class FaultSteps {
     }
 
     private NodeSpec theLeader() {
-        oldLeader = TheLeader.of(Stage.theStage().lab());
+        oldLeader = TheLeader.of(LabSlot.currentSlot().lab());
         return lostLeader();
     }
 

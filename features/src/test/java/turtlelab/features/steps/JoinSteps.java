@@ -3,12 +3,12 @@ package turtlelab.features.steps;
 import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
 import static org.hamcrest.Matchers.containsString;
 import static org.hamcrest.Matchers.is;
-import static turtlelab.features.steps.Words.theOperator;
+import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.en.Then;
 import io.cucumber.java.en.When;
 import net.serenitybdd.screenplay.Question;
-import turtlelab.ctl.client.Member;
+import turtlelab.ctl.client.V2MemberInfo;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.tasks.JoinTheCluster;
@@ -25,9 +25,9 @@ public final class JoinSteps {
     }
 
     @When("{turtle} tries to join a cluster of at most {int} by the strategy {string}")
-    public void triesToJoin(NodeSpec turtle, int most, String strategy) {
+    public void triesToJoin(NodeSpec turtle, int maxMembers, String strategy) {
         theOperator()
-                .attemptsTo(JoinTheCluster.inVain(turtle, strategy, most).remembering(REFUSAL));
+                .attemptsTo(JoinTheCluster.expectingRejection(turtle, strategy, maxMembers).remembering(REFUSAL));
     }
 
     @Then("joining is refused: {string}")
@@ -46,7 +46,7 @@ public final class JoinSteps {
                 .answeredBy(
                         actor ->
                                 RunTheLab.as(actor).lab().members().stream()
-                                        .filter(Member::isStarted)
+                                        .filter(V2MemberInfo::isStarted)
                                         .count());
     }
 }

@@ -16,36 +16,36 @@ import net.serenitybdd.screenplay.Actor;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.features.questions.TheValue;
-import turtlelab.features.stage.Patience;
-import turtlelab.features.tasks.Put;
+import turtlelab.features.stage.ScenarioTimeouts;
+import turtlelab.features.tasks.PutValue;
 
 /**
  * Steps for keys and their guarantees.
  */
 public final class KvSteps {
 
-    private static final Duration SOON = Patience.ofSeconds(10);
+    private static final Duration SOON = ScenarioTimeouts.ofSeconds(10);
 
     @Given("{client} has put {string} = {string}")
     public void hasPut(Actor client, String key, String value) {
-        client.attemptsTo(Put.of(key, value).within(SOON));
+        client.attemptsTo(PutValue.of(key, value).within(SOON));
     }
 
     @Given("{client} has put {int} keys")
     public void hasPutKeys(Actor client, int count) {
         for (int i = 1; i <= count; i++) {
-            client.attemptsTo(Put.of("key-" + i, "value-" + i).within(SOON));
+            client.attemptsTo(PutValue.of("key-" + i, "value-" + i).within(SOON));
         }
     }
 
     @When("{client} tries to put {string} = {string} at {turtle}")
     public void triesToPut(Actor client, String key, String value, NodeSpec turtle) {
-        client.attemptsTo(Put.of(key, value).at(turtle));
+        client.attemptsTo(PutValue.of(key, value).at(turtle));
     }
 
     @Then("within {limit} a put of {string} = {string} by {client} is acknowledged")
     public void isAcknowledged(Duration limit, String key, String value, Actor client) {
-        client.attemptsTo(Put.of(key, value).within(limit));
+        client.attemptsTo(PutValue.of(key, value).within(limit));
     }
 
     @Then("{string} was not acknowledged to {client}")

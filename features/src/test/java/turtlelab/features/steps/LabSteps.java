@@ -6,16 +6,16 @@ import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
 import static org.hamcrest.Matchers.empty;
 import static org.hamcrest.Matchers.equalTo;
 import static org.hamcrest.Matchers.is;
-import static turtlelab.features.steps.Words.theOperator;
+import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
 import java.time.Duration;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.questions.TheHealth;
-import turtlelab.features.questions.TheVerdict;
-import turtlelab.features.stage.Stage;
-import turtlelab.labctl.lab.look.Health;
+import turtlelab.features.questions.TheHealthSummary;
+import turtlelab.features.stage.LabSlot;
+import turtlelab.labctl.lab.look.NodeHealth;
 
 /**
  * Steps for the lab as a whole and the health of its nodes.
@@ -24,41 +24,41 @@ public final class LabSteps {
 
     @Given("a healthy lab of {int} turtle(s)")
     public void aHealthyLab(int turtles) throws InterruptedException {
-        Stage.theStage().raise(turtles);
+        LabSlot.currentSlot().provide(turtles);
     }
 
     @Given("a lab that has grown from 1 turtle to {int}, one member at a time")
     public void aGrownLab(int turtles) throws InterruptedException {
-        Stage.theStage().raiseGrown(turtles);
+        LabSlot.currentSlot().provideGrown(turtles);
     }
 
     @Then("within {limit} every turtle is healthy")
     public void everyTurtleIsHealthy(Duration limit) {
         theOperator()
                 .should(
-                        eventually(seeThat(TheHealth.ofTheUnwell(), is(empty())))
+                        eventually(seeThat(TheHealth.unhealthyNodes(), is(empty())))
                                 .waitingForNoLongerThan(limit.toMillis())
                                 .milliseconds());
     }
 
     @Then("within {limit} {turtle} is healthy")
     public void isHealthy(Duration limit, NodeSpec turtle) {
-        becomes(limit, turtle, Health.HEALTHY);
+        becomes(limit, turtle, NodeHealth.HEALTHY);
     }
 
     @Then("within {limit} {turtle} answers that it is unhealthy")
     public void isUnhealthy(Duration limit, NodeSpec turtle) {
-        becomes(limit, turtle, Health.UNHEALTHY);
+        becomes(limit, turtle, NodeHealth.UNHEALTHY);
     }
 
     @Then("within {limit} {turtle} has stopped by itself")
     public void hasStopped(Duration limit, NodeSpec turtle) {
-        becomes(limit, turtle, Health.STOPPED);
+        becomes(limit, turtle, NodeHealth.STOPPED);
     }
 
     @Then("its log says {string}")
     public void itsLogSays(String words) {
-        var lab = Stage.theStage().lab();
+        var lab = LabSlot.currentSlot().lab();
         var stopped =
                 lab.turtles().stream().filter(it -> lab.live().process(it).isEmpty()).toList();
         var log =
@@ -74,12 +74,12 @@ public final class LabSteps {
     public void labctlSays(Duration limit, String verdict) {
         theOperator()
                 .should(
-                        eventually(seeThat(TheVerdict.ofLabctl(), is(equalTo(verdict))))
+                        eventually(seeThat(TheHealthSummary.ofLabctl(), is(equalTo(verdict))))
                                 .waitingForNoLongerThan(limit.toMillis())
                                 .milliseconds());
     }
 
-    private static void becomes(Duration limit, NodeSpec turtle, Health health) {
+    private static void becomes(Duration limit, NodeSpec turtle, NodeHealth health) {
         theOperator()
                 .should(
                         eventually(seeThat(TheHealth.of(turtle), is(health)))

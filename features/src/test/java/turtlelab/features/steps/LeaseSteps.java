@@ -2,7 +2,7 @@ package turtlelab.features.steps;
 
 import static net.serenitybdd.screenplay.GivenWhenThen.seeThat;
 import static org.hamcrest.Matchers.is;
-import static turtlelab.features.steps.Words.theOperator;
+import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.Then;
@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import net.serenitybdd.screenplay.Actor;
 import turtlelab.features.questions.TheKeys;
-import turtlelab.features.tasks.Lease;
+import turtlelab.features.tasks.UseALease;
 
 /**
  * Steps for leases and their keys.
@@ -20,22 +20,22 @@ public final class LeaseSteps {
 
     @Given("{client} has put {string} and {string} under a lease of {int} seconds")
     public void hasPutUnderALease(Actor client, String one, String other, int seconds) {
-        client.attemptsTo(Lease.of(Duration.ofSeconds(seconds), List.of(one, other)));
+        client.attemptsTo(UseALease.of(Duration.ofSeconds(seconds), List.of(one, other)));
     }
 
     @When("{client} keeps the lease alive")
     public void keepsItAlive(Actor client) {
-        client.attemptsTo(Lease.keptAlive());
+        client.attemptsTo(UseALease.keptAlive());
     }
 
     @When("{client} stops keeping it alive")
     public void stopsKeepingItAlive(Actor client) {
-        client.attemptsTo(Lease.leftAlone());
+        client.attemptsTo(UseALease.abandoned());
     }
 
     @When("{client} gives the lease back")
-    public void givesItBack(Actor client) {
-        client.attemptsTo(Lease.givenBack());
+    public void revokesIt(Actor client) {
+        client.attemptsTo(UseALease.revoked());
     }
 
     @Then("for {int} seconds {string} and {string} stay")
@@ -46,6 +46,6 @@ public final class LeaseSteps {
 
     @Then("within {limit} {string} and {string} are gone together")
     public void areGone(Duration limit, String one, String other) {
-        theOperator().should(seeThat(TheKeys.goTogether(List.of(one, other), limit), is(true)));
+        theOperator().should(seeThat(TheKeys.disappearTogether(List.of(one, other), limit), is(true)));
     }
 }

@@ -1,12 +1,12 @@
 package turtlelab.features.steps;
 
-import static turtlelab.features.steps.Words.theOperator;
+import static turtlelab.features.steps.StepParameters.theOperator;
 
 import io.cucumber.java.en.Given;
 import io.cucumber.java.en.When;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.features.tasks.Break;
+import turtlelab.features.tasks.BreakTheLab;
 import turtlelab.features.tasks.ChangeMembers;
 
 /**
@@ -25,7 +25,7 @@ public final class MemberSteps {
     }
 
     @When("the learner {turtle} gets its vote")
-    public void getsItsVote(NodeSpec turtle) {
+    public void isPromoted(NodeSpec turtle) {
         theOperator().attemptsTo(ChangeMembers.byPromoting(turtle));
     }
 
@@ -36,7 +36,7 @@ public final class MemberSteps {
 
     @Given("{turtle} has lost its disk")
     public void hasLostItsDisk(NodeSpec turtle) {
-        theOperator().attemptsTo(Break.byKilling(List.of(turtle)), ChangeMembers.byWiping(turtle));
+        theOperator().attemptsTo(BreakTheLab.byKilling(List.of(turtle)), ChangeMembers.byWiping(turtle));
     }
 
     @When("{turtle} is started as if nothing had happened")

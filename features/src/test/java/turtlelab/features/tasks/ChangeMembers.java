@@ -2,9 +2,9 @@ package turtlelab.features.tasks;
 
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.CommandFailed;
-import turtlelab.features.stage.Newcomers;
-import turtlelab.features.stage.StagedLab;
+import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.features.stage.MembershipFixture;
+import turtlelab.features.stage.ScenarioLab;
 
 /**
  * Tasks that add, remove and wipe members.
@@ -14,55 +14,55 @@ public final class ChangeMembers {
     private ChangeMembers() {}
 
     public static Performable byAdding(NodeSpec turtle) {
-        return Break.Operation.on(
-                "{0} adds the member " + turtle.name(), lab -> new Newcomers(lab).add(turtle));
+        return BreakTheLab.Operation.on(
+                "{0} adds the member " + turtle.name(), lab -> new MembershipFixture(lab).add(turtle));
     }
 
     public static Performable byAddingALearner(NodeSpec turtle) {
-        return Break.Operation.on(
+        return BreakTheLab.Operation.on(
                 "{0} adds the learner " + turtle.name(),
-                lab -> new Newcomers(lab).addLearner(turtle));
+                lab -> new MembershipFixture(lab).addLearner(turtle));
     }
 
     public static Performable byPromoting(NodeSpec turtle) {
-        return Break.Operation.on(
-                "{0} promotes " + turtle.name(), lab -> new Newcomers(lab).promote(turtle));
+        return BreakTheLab.Operation.on(
+                "{0} promotes " + turtle.name(), lab -> new MembershipFixture(lab).promote(turtle));
     }
 
     public static Performable byStarting(NodeSpec turtle) {
-        return Break.Operation.on(
+        return BreakTheLab.Operation.on(
                 "{0} starts the new member " + turtle.name(),
-                lab -> new Newcomers(lab).start(turtle));
+                lab -> new MembershipFixture(lab).start(turtle));
     }
 
     public static Performable byRemoving(NodeSpec turtle) {
-        return Break.Operation.on(
+        return BreakTheLab.Operation.on(
                 "{0} removes the member " + turtle.name(),
-                lab -> new Newcomers(lab).remove(turtle));
+                lab -> new MembershipFixture(lab).remove(turtle));
     }
 
     public static Performable byWiping(NodeSpec turtle) {
-        return Break.Operation.on(
-                "{0} wipes the disk of " + turtle.name(), lab -> new Newcomers(lab).wipe(turtle));
+        return BreakTheLab.Operation.on(
+                "{0} wipes the disk of " + turtle.name(), lab -> new MembershipFixture(lab).wipe(turtle));
     }
 
     public static Performable byForgetting(NodeSpec turtle) {
-        return Break.Operation.on(
+        return BreakTheLab.Operation.on(
                 "{0} clears away what was left of " + turtle.name(),
-                lab -> new Newcomers(lab).forget(turtle));
+                lab -> new MembershipFixture(lab).forget(turtle));
     }
 
     /**
  * Starts a node that is expected to fail, without waiting for its health.
  */
     public static Performable byLaunching(NodeSpec turtle) {
-        return Break.Operation.on("{0} starts " + turtle.name(), lab -> launch(lab, turtle));
+        return BreakTheLab.Operation.on("{0} starts " + turtle.name(), lab -> launch(lab, turtle));
     }
 
-    private static void launch(StagedLab lab, NodeSpec turtle) {
+    private static void launch(ScenarioLab lab, NodeSpec turtle) {
         try {
             lab.live().launch(turtle);
-        } catch (CommandFailed _) {
+        } catch (CommandFailedException _) {
             // Under systemd, the launch itself reports that the daemon exited.
         }
     }

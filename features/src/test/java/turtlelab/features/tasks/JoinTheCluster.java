@@ -4,7 +4,7 @@ import net.serenitybdd.screenplay.Actor;
 import net.serenitybdd.screenplay.Performable;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
-import turtlelab.features.stage.ElasticNewcomer;
+import turtlelab.features.stage.JoiningNode;
 import turtlelab.join.elastic.JoinRequest;
 import turtlelab.join.elastic.JoinResult;
 
@@ -19,10 +19,10 @@ public final class JoinTheCluster {
  * Joins, starts and is promoted.
  */
     public static Performable as(NodeSpec turtle, String strategy) {
-        return Break.Operation.on(
+        return BreakTheLab.Operation.on(
                 "{0} lets %s join by %s".formatted(turtle.name(), strategy),
                 lab -> {
-                    var newcomer = new ElasticNewcomer(lab);
+                    var newcomer = new JoiningNode(lab);
                     var result = newcomer.join(turtle, strategy, JoinRequest.ANY_SIZE);
                     if (!(result instanceof JoinResult.Join joined)) {
                         throw new AssertionError("it does not join: " + result);
@@ -32,12 +32,12 @@ public final class JoinTheCluster {
     }
 
     /** Tries to join, and is expected to be refused. */
-    public static Attempt inVain(NodeSpec turtle, String strategy, int most) {
-        return new Attempt(turtle, strategy, most);
+    public static Attempt expectingRejection(NodeSpec turtle, String strategy, int maxMembers) {
+        return new Attempt(turtle, strategy, maxMembers);
     }
 
     /** An attempt to join. */
-    public record Attempt(NodeSpec turtle, String strategy, int most) {
+    public record Attempt(NodeSpec turtle, String strategy, int maxMembers) {
 
         /** Keeps the reason under this name. */
         public Performable remembering(String what) {
@@ -48,8 +48,8 @@ public final class JoinTheCluster {
 
         private String refusal(Actor actor) {
             try {
-                var newcomer = new ElasticNewcomer(RunTheLab.as(actor).lab());
-                return newcomer.join(turtle, strategy, most)
+                var newcomer = new JoiningNode(RunTheLab.as(actor).lab());
+                return newcomer.join(turtle, strategy, maxMembers)
                                 instanceof JoinResult.Refused(var _, var reason)
                         ? reason
                         : "it was not refused";

@@ -10,7 +10,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.features.abilities.RunTheLab;
 import turtlelab.features.abilities.UseTheApi;
 import turtlelab.labctl.client.KeyValueClient.Consistency;
-import turtlelab.labctl.fault.Pause;
+import turtlelab.labctl.fault.PauseFault;
 
 /**
  * A task that sends a linearizable read to a paused node and resumes it while the request is queued. A node that trusted its old leadership would return stale data.
@@ -29,12 +29,12 @@ public final class ReadAcrossAPause {
                             () ->
                                     api.at(turtle)
                                             .get(key, Consistency.LINEARIZABLE)
-                                            .found()
+                                            .toOptional()
                                             .flatMap(value -> value);
                     try (var threads = Executors.newVirtualThreadPerTaskExecutor()) {
                         var answer = threads.submit(question);
-                        new Pause(lab.live(), turtle).heal();
-                        api.hear(answer.get());
+                        new PauseFault(lab.live(), turtle).heal();
+                        api.recordReply(answer.get());
                     } catch (InterruptedException | ExecutionException e) {
                         throw new IllegalStateException(e);
                     }

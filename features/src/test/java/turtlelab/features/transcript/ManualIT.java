@@ -10,24 +10,24 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.features.stage.Built;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.features.stage.BuiltPrograms;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * A test that runs every command of README.md and docs verbatim. It is too slow for the build: run {@code .ci/manual [PAGE...]}.
  */
 class ManualIT {
 
-    private static final Path PROJECT = Programs.home().orElseThrow();
+    private static final Path PROJECT = ProgramLocator.home().orElseThrow();
 
     @TempDir Path scratch;
 
     @BeforeAll
     static void build() {
-        assumeTrue(Terminal.isPossible(), "this machine lets users have no network of their own");
-        Built.program("node/bin/turtled");
-        Built.program("labctl/bin/labctl");
-        Built.program("labctl/bin/etcdctl");
+        assumeTrue(IsolatedShell.isSupported(), "this machine lets users have no network of their own");
+        BuiltPrograms.program("node/bin/turtled");
+        BuiltPrograms.program("labctl/bin/labctl");
+        BuiltPrograms.program("labctl/bin/etcdctl");
     }
 
     /**
@@ -47,6 +47,6 @@ class ManualIT {
     @MethodSource("pages")
     void everyCommandDoesWhatThePageShows(String page) throws IOException {
         var text = Files.readString(PROJECT.resolve(page));
-        new Player(PROJECT, scratch).play(Page.of(page, text));
+        new ManualRunner(PROJECT, scratch).run(ManualPage.of(page, text));
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * A test that reproduces the second seed's last listing, with Debian's etcdctl and ours.
@@ -17,13 +17,13 @@ class SeedIdentitiesIT {
 
     @BeforeAll
     static void build() throws Exception {
-        Thorough.only("five nodes grow once more; the IDs themselves have tests in node");
-        Walk.build();
+        ThoroughMode.only("five nodes grow once more; the IDs themselves have tests in node");
+        TranscriptRunner.build();
     }
 
     @Test
-    void membersThatAreAddedAtTheMomentsOfThePostHaveItsIdentities() throws IOException {
-        Walk.clocked(folder, List.of(Walk.Etcdctl.DEBIANS, Walk.Etcdctl.OURS))
-                .play("", "identities.transcript");
+    void membersAddedAtThePostsTimestampsGetItsMemberIds() throws IOException {
+        TranscriptRunner.clocked(folder, List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS))
+                .run("", "identities.transcript");
     }
 }

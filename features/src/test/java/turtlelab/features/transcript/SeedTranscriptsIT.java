@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.labctl.lab.Engine;
 
 /**
@@ -33,7 +33,7 @@ class SeedTranscriptsIT {
 
     @BeforeAll
     static void build() throws Exception {
-        Walk.build();
+        TranscriptRunner.build();
     }
 
     static Stream<String> orders() {
@@ -44,42 +44,42 @@ class SeedTranscriptsIT {
                         "turtle2 turtle1 turtle3",
                         "turtle2 turtle3 turtle1",
                         "turtle3 turtle2 turtle1")
-                .limit(Thorough.times(1, 6));
+                .limit(ThoroughMode.times(1, 6));
     }
 
     @ParameterizedTest
     @MethodSource("orders")
     void threeTurtlesStartInAnyOrder(String order) throws IOException {
-        var both = List.of(Walk.Etcdctl.DEBIANS, Walk.Etcdctl.OURS);
-        new Walk(folder, engine, both, false).play(order, "three_turtles.transcript");
+        var both = List.of(TranscriptRunner.Etcdctl.DEBIANS, TranscriptRunner.Etcdctl.OURS);
+        new TranscriptRunner(folder, engine, both, false).run(order, "three_turtles.transcript");
     }
 
     @Test
     void labctlWritesTheSettingsThatTheThreeStartWith() throws IOException {
-        Walk.on(engine, folder, Walk.Etcdctl.OURS).play("", "settings.transcript");
+        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS).run("", "settings.transcript");
     }
 
     @ParameterizedTest
     @EnumSource
-    void oneNodeAnswers(Walk.Etcdctl etcdctl) throws IOException {
-        Walk.on(engine, folder, etcdctl).play("", "one_node.transcript");
+    void oneNodeAnswers(TranscriptRunner.Etcdctl etcdctl) throws IOException {
+        TranscriptRunner.on(engine, folder, etcdctl).run("", "one_node.transcript");
     }
 
     @Test
     void oneNodeGrowsToTwo() throws IOException {
-        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS).play("", TO_TWO);
+        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.DEBIANS).run("", TO_TWO);
     }
 
     @Test
     void itGrowsToFiveByOurEtcdctl() throws IOException {
-        Thorough.only("the same walk once more; a scenario grows to five");
-        Walk.on(engine, folder, Walk.Etcdctl.OURS).play("", TO_TWO, TO_FIVE);
+        ThoroughMode.only("the same walk once more; a scenario grows to five");
+        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.OURS).run("", TO_TWO, TO_FIVE);
     }
 
     @Test
-    void itGrowsToFiveThatOutliveAnyTwo() throws IOException {
-        Thorough.only("twenty restarts; a scenario has some of them");
-        Walk.on(engine, folder, Walk.Etcdctl.DEBIANS)
-                .play("", TO_TWO, TO_FIVE, "any_two.transcript");
+    void itGrowsToFiveAndToleratesAnyTwoFailures() throws IOException {
+        ThoroughMode.only("twenty restarts; a scenario has some of them");
+        TranscriptRunner.on(engine, folder, TranscriptRunner.Etcdctl.DEBIANS)
+                .run("", TO_TWO, TO_FIVE, "any_two.transcript");
     }
 }

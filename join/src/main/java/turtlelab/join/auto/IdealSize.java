@@ -10,11 +10,11 @@ import java.util.regex.Pattern;
  * The target cluster size. Three keys can set it and the newest valid one applies; an invalid newer value is ignored and reported.
  * @param wanted at least 1
  * @param key the key that set it; empty for the default
- * @param complaint the error in a newer, invalid key
+ * @param error the error in a newer, invalid key
  * @param asRead the keys' revisions, so that an older size never overwrites a newer one
  */
 public record IdealSize(
-        int wanted, String key, Optional<String> complaint, List<Call.Unchanged> asRead) {
+        int wanted, String key, Optional<String> error, List<PlanAction.Unchanged> asRead) {
     /**
  * mgmt's default.
  */
@@ -23,7 +23,7 @@ public record IdealSize(
     /**
  * mgmt used 16 bits and truncated larger numbers.
  */
-    public static final int MOST = 65_535;
+    public static final int MAX_SIZE = 65_535;
 
     private static final Pattern NUMBER = Pattern.compile("[+-]?[0-9]{1,18}");
     private static final Set<String> KEYS =
@@ -32,55 +32,55 @@ public record IdealSize(
     /**
  * Determines the size from the keys of automatic clustering.
  */
-    public static IdealSize among(List<Stored> stored) {
+    public static IdealSize among(List<StoredKey> stored) {
         var newestFirst =
                 stored.stream()
                         .filter(it -> KEYS.contains(it.key()))
-                        .sorted(Comparator.comparingLong(Stored::modified).reversed())
+                        .sorted(Comparator.comparingLong(StoredKey::modified).reversed())
                         .toList();
         var asRead = KEYS.stream().sorted().map(key -> asRead(key, newestFirst)).toList();
-        var complaint = Optional.<String>empty();
+        var error = Optional.<String>empty();
         for (var entry : newestFirst) {
-            var refusal = refusal(entry.value());
-            if (refusal.isEmpty()) {
+            var validationError = validationError(entry.value());
+            if (validationError.isEmpty()) {
                 var wanted = Integer.parseInt(entry.value().strip());
-                return new IdealSize(wanted, entry.key(), complaint, asRead);
+                return new IdealSize(wanted, entry.key(), error, asRead);
             }
-            if (complaint.isEmpty()) {
-                complaint = Optional.of("%s: %s".formatted(entry.key(), refusal.get()));
+            if (error.isEmpty()) {
+                error = Optional.of("%s: %s".formatted(entry.key(), validationError.get()));
             }
         }
-        return new IdealSize(DEFAULT, "", complaint, asRead);
+        return new IdealSize(DEFAULT, "", error, asRead);
     }
 
-    private static Call.Unchanged asRead(String key, List<Stored> stored) {
+    private static PlanAction.Unchanged asRead(String key, List<StoredKey> stored) {
         var modified =
                 stored.stream()
                         .filter(it -> it.key().equals(key))
-                        .mapToLong(Stored::modified)
+                        .mapToLong(StoredKey::modified)
                         .findFirst();
-        return new Call.Unchanged(key, modified.orElse(0));
+        return new PlanAction.Unchanged(key, modified.orElse(0));
     }
 
     /**
  * The reason why the text is not a valid size; empty if it is valid.
  */
-    public static Optional<String> refusal(String text) {
+    public static Optional<String> validationError(String text) {
         var number = text.strip();
         if (!NUMBER.matcher(number).matches()) {
             return Optional.of(
                     "\"%s\" is not a number of members: use 1 to %d"
                             .formatted(
-                                    number.length() > 40 ? number.substring(0, 40) : number, MOST));
+                                    number.length() > 40 ? number.substring(0, 40) : number, MAX_SIZE));
         }
         var size = Long.parseLong(number);
         if (size == 0) {
             return Optional.of(
                     "0 members would end the cluster: use 1 to %d, or stop the hosts"
-                            .formatted(MOST));
+                            .formatted(MAX_SIZE));
         }
-        return size < 0 || size > MOST
-                ? Optional.of("%d members are not possible: use 1 to %d".formatted(size, MOST))
+        return size < 0 || size > MAX_SIZE
+                ? Optional.of("%d members are not possible: use 1 to %d".formatted(size, MAX_SIZE))
                 : Optional.empty();
     }
 
@@ -108,7 +108,7 @@ public record IdealSize(
     /**
  * Whether the leader has yet to record it as the accepted size.
  */
-    boolean isNews() {
+    boolean isPending() {
         return !key.isEmpty() && !key.equals(AutoKeys.SIZE);
     }
 }

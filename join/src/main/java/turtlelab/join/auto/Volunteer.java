@@ -16,7 +16,7 @@ public record Volunteer(String name, List<String> peerUrls, String zone, long si
     /**
  * Whether the member shares a peer URL with this host.
  */
-    boolean sits(Seat seat) {
-        return !Collections.disjoint(peerUrls, seat.peerUrls());
+    boolean matches(ObservedMember member) {
+        return !Collections.disjoint(peerUrls, member.peerUrls());
     }
 }

@@ -21,7 +21,7 @@ public final class CurlyQuotes {
     /**
  * Strips enclosing curly quotes; other text is returned unchanged.
  */
-    public static String without(String text) {
+    public static String strip(String text) {
         var quoted = QUOTED.matcher(text);
         if (!quoted.matches()) {
             return text;

@@ -34,12 +34,12 @@ public final class Deadline {
  * Polls the condition at the given interval until it is true.
  * @return whether it became true before the deadline
  */
-    public boolean await(Duration pause, BooleanSupplier condition) throws InterruptedException {
+    public boolean await(Duration interval, BooleanSupplier condition) throws InterruptedException {
         while (!condition.getAsBoolean()) {
             if (isOver()) {
                 return false;
             }
-            time.pause(pause);
+            time.pause(interval);
         }
         return true;
     }

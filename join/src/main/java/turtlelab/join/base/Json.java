@@ -37,14 +37,14 @@ public final class Json {
 
     /** Any plain object as text, with all control characters escaped. */
     public static String write(Object value) {
-        return Printable.spelt(JSON.valueToTree(value).toString());
+        return Printable.escaped(JSON.valueToTree(value).toString());
     }
 
     /** Indented text, with all control characters in strings escaped. */
     public static String pretty(JsonNode json) {
         return json.toPrettyString()
                 .lines()
-                .map(Printable::spelt)
+                .map(Printable::escaped)
                 .collect(Collectors.joining("\n"));
     }
 }

@@ -6,26 +6,26 @@ import java.util.Optional;
 
 /**
  * A node's request to join a cluster.
- * @param own the joining node
- * @param manner how it joins
+ * @param node the joining node
+ * @param options how it joins
  * @param limits size limits and timeouts
  */
-public record JoinRequest(Own own, Manner manner, Limits limits) {
+public record JoinRequest(LocalNode node, Options options, Limits limits) {
     /**
  * Use the size stored at the discovery URL.
  */
-    public static final int SIZE_OF_URL = -1;
+    public static final int SIZE_FROM_DISCOVERY = -1;
 
     /** No limit to the size. */
     public static final int ANY_SIZE = 0;
 
     /**
  * The joining node.
- * @param stored the member ID in its data directory, if any
+ * @param storedId the member ID in its data directory, if any
  * @param fresh whether it has no data
  */
-    public record Own(String name, List<String> peerUrls, boolean fresh, Optional<Long> stored) {
-        public Own {
+    public record LocalNode(String name, List<String> peerUrls, boolean fresh, Optional<Long> storedId) {
+        public LocalNode {
             peerUrls = peerUrls.stream().sorted().toList();
         }
 
@@ -39,14 +39,14 @@ public record JoinRequest(Own own, Manner manner, Limits limits) {
  * @param learner join as a learner until caught up
  * @param dryRun only report what would be done
  */
-    public record Manner(Strategy strategy, boolean learner, boolean dryRun) {}
+    public record Options(JoinStrategy strategy, boolean learner, boolean dryRun) {}
 
     /**
  * Size limits and timeouts.
- * @param clusterSize the maximum number of members, {@link #SIZE_OF_URL} or {@link #ANY_SIZE}
+ * @param clusterSize the maximum number of members, {@link #SIZE_FROM_DISCOVERY} or {@link #ANY_SIZE}
  * @param clientPort of members that have published no client URL
  * @param deadAfter how long a member must be unresponsive to count as dead
- * @param probe the timeout of each probe
+ * @param probeTimeout the timeout of each probe
  */
-    public record Limits(int clusterSize, int clientPort, Duration deadAfter, Duration probe) {}
+    public record Limits(int clusterSize, int clientPort, Duration deadAfter, Duration probeTimeout) {}
 }

@@ -9,7 +9,7 @@ public sealed interface JoinResult {
     /**
  * The cluster does not exist yet: register and bootstrap it with the other nodes.
  */
-    record Found(List<String> peerUrls) implements JoinResult {}
+    record Bootstrap(List<String> peerUrls) implements JoinResult {}
 
     /**
  * Restart from the data directory; nothing was changed.

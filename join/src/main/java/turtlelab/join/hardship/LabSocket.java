@@ -33,9 +33,9 @@ public record LabSocket(Path data) {
     public static final String POWER_LOSS = "power-loss";
 
     private static final String NAME = "lab.sock";
-    private static final int LONGEST_ADDRESS = 100;
+    private static final int MAX_ADDRESS_BYTES = 100;
     private static final Duration FORWARD_TIMEOUT = Duration.ofMinutes(1);
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /**
  * Binds the socket, replacing one left by a killed node. The caller must hold the directory lock.
@@ -43,7 +43,7 @@ public record LabSocket(Path data) {
     public ServerSocketChannel listen() throws IOException {
         Files.deleteIfExists(file());
         var server =
-                at(address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
+                open(address -> ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address));
         Files.setPosixFilePermissions(file(), PosixFilePermissions.fromString("rw-------"));
         return server;
     }
@@ -55,58 +55,58 @@ public record LabSocket(Path data) {
     /**
  * Connects to the socket.
  */
-    public Conversation call() throws IOException {
-        return new Conversation(at(address -> SocketChannel.open(address)));
+    public ControlConnection connect() throws IOException {
+        return new ControlConnection(open(address -> SocketChannel.open(address)));
     }
 
     /**
  * Returns once the node has applied these faults.
  */
-    public void tell(Hardship hardship) throws IOException {
-        tell(hardship.line());
+    public void send(NodeFaults faults) throws IOException {
+        send(faults.line());
     }
 
     /** Returns when the node has carried out this request. */
-    public void tell(String request) throws IOException {
-        try (var node = call()) {
-            node.say(request);
-            var answer = node.hear(PATIENCE);
-            if (!answer.equals(DONE)) {
-                throw new IOException(answer);
+    public void send(String request) throws IOException {
+        try (var node = connect()) {
+            node.send(request);
+            var response = node.receive(TIMEOUT);
+            if (!response.equals(DONE)) {
+                throw new IOException(response);
             }
         }
     }
 
     /** Sends each line of the input and prints the response, until the input ends. */
     public void forward(BufferedReader requests, PrintStream responses) throws IOException {
-        try (var node = call()) {
+        try (var node = connect()) {
             for (var line = requests.readLine(); line != null; line = requests.readLine()) {
-                node.say(line);
-                responses.writeBytes((node.hear(FORWARD_TIMEOUT) + "\n").getBytes(UTF_8));
+                node.send(line);
+                responses.writeBytes((node.receive(FORWARD_TIMEOUT) + "\n").getBytes(UTF_8));
                 responses.flush();
             }
         }
     }
 
-    private interface Opening<T> {
-        T at(UnixDomainSocketAddress address) throws IOException;
+    private interface Opener<T> {
+        T open(UnixDomainSocketAddress address) throws IOException;
     }
 
     /**
  * Socket addresses are limited in length, so a long path is reached through a symbolic link.
  */
-    private <T> T at(Opening<T> opening) throws IOException {
-        if (file().toString().getBytes(UTF_8).length <= LONGEST_ADDRESS) {
-            return opening.at(UnixDomainSocketAddress.of(file()));
+    private <T> T open(Opener<T> opener) throws IOException {
+        if (file().toString().getBytes(UTF_8).length <= MAX_ADDRESS_BYTES) {
+            return opener.open(UnixDomainSocketAddress.of(file()));
         }
-        var own = Files.createTempDirectory(Path.of("/tmp"), "turtle");
-        var link = own.resolve("data");
+        var temporary = Files.createTempDirectory(Path.of("/tmp"), "turtle");
+        var link = temporary.resolve("data");
         try {
             Files.createSymbolicLink(link, data.toAbsolutePath());
-            return opening.at(UnixDomainSocketAddress.of(link.resolve(NAME)));
+            return opener.open(UnixDomainSocketAddress.of(link.resolve(NAME)));
         } finally {
             Files.deleteIfExists(link);
-            Files.delete(own);
+            Files.delete(temporary);
         }
     }
 }

@@ -28,11 +28,11 @@ public final class LabClock {
 
     private static final VarHandle WORD =
             MethodHandles.byteBufferViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
-    private static final List<Pace> PACES = List.of(Pace.values());
+    private static final List<ClockSpeed> SPEEDS = List.of(ClockSpeed.values());
 
     // Page layout: speed, fast-forward and start; the same for the previous mapping, and its reading.
-    private static final int EDITION = 0;
-    private static final int LEAP = 8;
+    private static final int VERSION = 0;
+    private static final int FAST_FORWARD = 8;
     private static final int SINCE = 16;
     private static final int BEFORE = 24;
     private static final int READING = 48;
@@ -40,120 +40,120 @@ public final class LabClock {
     private static final int SIZE = Long.BYTES + 2 * PAGE;
 
     private final ByteBuffer file;
-    private final Clock machine;
-    private volatile Known known = new Known(0, new Tempo(Pace.FULL, 0, 0, 0));
+    private final Clock host;
+    private volatile Snapshot snapshot = new Snapshot(0, new ClockMapping(ClockSpeed.FULL, 0, 0, 0));
 
-    private record Known(long edition, Tempo tempo) {}
+    private record Snapshot(long version, ClockMapping mapping) {}
 
-    private LabClock(ByteBuffer file, Clock machine) {
+    private LabClock(ByteBuffer file, Clock host) {
         this.file = file;
-        this.machine = machine;
+        this.host = host;
     }
 
     /** The clock in this file; a new one runs at full speed. */
-    public static LabClock open(Path path, Clock machine) throws IOException {
+    public static LabClock open(Path path, Clock host) throws IOException {
         try (var file = FileChannel.open(path, CREATE, READ, WRITE)) {
             while (file.size() < SIZE) { // a sparse file could not be filled on a full disk
                 file.write(ByteBuffer.allocate(SIZE), 0);
             }
-            return new LabClock(file.map(FileChannel.MapMode.READ_WRITE, 0, SIZE), machine);
+            return new LabClock(file.map(FileChannel.MapMode.READ_WRITE, 0, SIZE), host);
         }
     }
 
     /**
  * Reads the speed without modifying the file; full speed if there is no file.
  */
-    public static Pace paceIn(Path path, Clock machine) {
+    public static ClockSpeed speedIn(Path path, Clock host) {
         try {
             var bytes = ByteBuffer.wrap(Files.readAllBytes(path));
             if (bytes.limit() < SIZE) {
-                return Pace.FULL;
+                return ClockSpeed.FULL;
             }
-            long edition = bytes.getLong(EDITION);
-            var tempo = tempo(bytes, page(edition), 0);
-            return tempo.since() == unbegun(edition) ? tempo.pace() : tempo.paceAt(machine.nanos());
+            long version = bytes.getLong(VERSION);
+            var mapping = mapping(bytes, page(version), 0);
+            return mapping.since() == unstarted(version) ? mapping.speed() : mapping.speedAt(host.nanos());
         } catch (IOException _) {
-            return Pace.FULL;
+            return ClockSpeed.FULL;
         }
     }
 
     /** The lab's time, for durations only. */
     public long nanos() {
         while (true) {
-            var now = known();
-            long reading = machine.nanos();
-            if (edition() == now.edition()) {
-                return now.tempo().at(reading);
+            var now = snapshot();
+            long reading = host.nanos();
+            if (version() == now.version()) {
+                return now.mapping().at(reading);
             }
         }
     }
 
-    public Pace pace() {
-        var tempo = known().tempo();
-        return tempo.pace() == Pace.HAND ? tempo.paceAt(machine.nanos()) : tempo.pace();
+    public ClockSpeed speed() {
+        var mapping = snapshot().mapping();
+        return mapping.speed() == ClockSpeed.HAND ? mapping.speedAt(host.nanos()) : mapping.speed();
     }
 
-    public boolean isLeaping() {
-        return known().tempo().leapsAt(machine.nanos());
+    public boolean isFastForwarding() {
+        return snapshot().mapping().isFastForwardingAt(host.nanos());
     }
 
     /**
  * Runs the clock at full speed for the given duration, and then at the given speed.
  */
-    public synchronized void set(Pace pace, Duration leap) {
-        var old = known();
-        var before = old.tempo();
-        long edition = old.edition() + 1;
-        int page = page(edition);
-        write(page, pace, leap.toNanos(), unbegun(edition));
-        write(page + BEFORE, before.pace(), before.leap(), before.since());
+    public synchronized void set(ClockSpeed speed, Duration fastForward) {
+        var old = snapshot();
+        var before = old.mapping();
+        long version = old.version() + 1;
+        int page = page(version);
+        write(page, speed, fastForward.toNanos(), unstarted(version));
+        write(page + BEFORE, before.speed(), before.fastForward(), before.since());
         file.putLong(page + READING, before.reading());
-        WORD.setVolatile(file, EDITION, edition);
-        known = read(edition);
+        WORD.setVolatile(file, VERSION, version);
+        snapshot = read(version);
     }
 
-    private void write(int at, Pace pace, long leap, long since) {
-        file.putLong(at, PACES.indexOf(pace)).putLong(at + LEAP, leap);
+    private void write(int at, ClockSpeed speed, long fastForward, long since) {
+        file.putLong(at, SPEEDS.indexOf(speed)).putLong(at + FAST_FORWARD, fastForward);
         WORD.setVolatile(file, at + SINCE, since);
     }
 
-    private Known known() {
-        var now = known;
-        for (long edition = edition(); edition != now.edition(); edition = edition()) {
-            now = read(edition);
-            if (edition() == edition) { // otherwise the page may have been reused meanwhile
-                known = now;
+    private Snapshot snapshot() {
+        var now = snapshot;
+        for (long version = version(); version != now.version(); version = version()) {
+            now = read(version);
+            if (version() == version) { // otherwise the page may have been reused meanwhile
+                snapshot = now;
             }
         }
         return now;
     }
 
-    private Known read(long edition) {
-        int page = page(edition);
-        var _ = (boolean) WORD.compareAndSet(file, page + SINCE, unbegun(edition), machine.nanos());
-        var before = tempo(file, page + BEFORE, file.getLong(page + READING));
-        var tempo = tempo(file, page, before.at(file.getLong(page + SINCE)));
+    private Snapshot read(long version) {
+        int page = page(version);
+        var _ = (boolean) WORD.compareAndSet(file, page + SINCE, unstarted(version), host.nanos());
+        var before = mapping(file, page + BEFORE, file.getLong(page + READING));
+        var mapping = mapping(file, page, before.at(file.getLong(page + SINCE)));
         VarHandle.acquireFence();
-        return new Known(edition, tempo);
+        return new Snapshot(version, mapping);
     }
 
-    private long edition() {
-        return (long) WORD.getVolatile(file, EDITION);
+    private long version() {
+        return (long) WORD.getVolatile(file, VERSION);
     }
 
-    private static Tempo tempo(ByteBuffer file, int at, long reading) {
-        var pace = PACES.get(Math.floorMod(file.getLong(at), PACES.size()));
-        return new Tempo(pace, file.getLong(at + LEAP), file.getLong(at + SINCE), reading);
+    private static ClockMapping mapping(ByteBuffer file, int at, long reading) {
+        var speed = SPEEDS.get(Math.floorMod(file.getLong(at), SPEEDS.size()));
+        return new ClockMapping(speed, file.getLong(at + FAST_FORWARD), file.getLong(at + SINCE), reading);
     }
 
-    private static int page(long edition) {
-        return Long.BYTES + (int) (edition & 1) * PAGE;
+    private static int page(long version) {
+        return Long.BYTES + (int) (version & 1) * PAGE;
     }
 
     /**
  * The marker for no start time. It differs per version, so a late reader cannot start a newer one.
  */
-    private static long unbegun(long edition) {
-        return Long.MIN_VALUE + edition;
+    private static long unstarted(long version) {
+        return Long.MIN_VALUE + version;
     }
 }

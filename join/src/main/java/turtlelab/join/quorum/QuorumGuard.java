@@ -1,8 +1,8 @@
 package turtlelab.join.quorum;
 
 import java.util.Optional;
-import turtlelab.join.quorum.Verdict.Allowed;
-import turtlelab.join.quorum.Verdict.Refused;
+import turtlelab.join.quorum.QuorumVerdict.Allowed;
+import turtlelab.join.quorum.QuorumVerdict.Refused;
 
 /**
  * The safety check for every membership change: the members that are healthy <em>now</em> must still be a majority afterwards, even if a new member never starts. It is pure arithmetic on one snapshot of the members; take a new snapshot for each change. <p>With {@code n} voters, {@code h} of them healthy and {@code q(x) = x/2 + 1}: a voter may be added if {@code h >= q(n+1)}; a dead one removed if {@code h >= q(n)}; a healthy one if also {@code h-1 >= q(n-1)}. At most one member at a time may be waiting to start or to be promoted.
@@ -11,26 +11,26 @@ public final class QuorumGuard {
     private QuorumGuard() {}
 
     /** Whether a voter may be added that may never start. */
-    public static Verdict addVoter(Voters now) {
+    public static QuorumVerdict addVoter(Voters now) {
         if (now.unstarted() > 0) {
             return oneAtATime(now);
         }
         var later = now.withNewcomer();
-        var sums =
+        var arithmetic =
                 "%s. With the newcomer %d voters need %d; if it never starts %s healthy."
                         .formatted(now, later.count(), later.quorum(), Voters.are(later.healthy()));
         if (later.hasQuorum()) {
-            return new Allowed(sums, Optional.empty());
+            return new Allowed(arithmetic, Optional.empty());
         }
         if (now.count() == 1 && now.healthy() == 1) {
             return new Allowed(
-                    sums,
+                    arithmetic,
                     Optional.of(
                             "one member becomes two: writes stop until the second has started;"
                                     + " add it as a learner to avoid that"));
         }
         return new Refused(
-                sums,
+                arithmetic,
                 now.down() > 0
                         ? "bring %s back, or remove it first, or add the newcomer as a learner"
                                 .formatted(now.down() == 1 ? "the dead member" : "a dead member")
@@ -40,7 +40,7 @@ public final class QuorumGuard {
     /**
  * Whether a learner may be added: it does not vote, but only one may be pending.
  */
-    public static Verdict addLearner(Voters now, int learners) {
+    public static QuorumVerdict addLearner(Voters now, int learners) {
         if (now.unstarted() > 0) {
             return oneAtATime(now);
         }
@@ -57,9 +57,9 @@ public final class QuorumGuard {
     /**
  * Whether a learner that has caught up may be promoted.
  */
-    public static Verdict promote(Voters now) {
+    public static QuorumVerdict promote(Voters now) {
         var voters = now.count() + 1;
-        var sums =
+        var arithmetic =
                 "%s. Promoted, %d voters need %d; %s healthy."
                         .formatted(
                                 now, voters, Voters.quorum(voters), Voters.are(now.healthy() + 1));
@@ -67,12 +67,12 @@ public final class QuorumGuard {
             return noQuorum(now);
         }
         return now.healthy() + 1 >= Voters.quorum(voters)
-                ? new Allowed(sums, Optional.empty())
-                : new Refused(sums, "bring a dead member back first");
+                ? new Allowed(arithmetic, Optional.empty())
+                : new Refused(arithmetic, "bring a dead member back first");
     }
 
     /** Whether a voter may be removed. */
-    public static Verdict remove(Voters now, boolean isUp) {
+    public static QuorumVerdict remove(Voters now, boolean isUp) {
         if (!now.hasQuorum()) {
             return noQuorum(now);
         }
@@ -80,11 +80,11 @@ public final class QuorumGuard {
             return new Refused(now + ".", "the last member cannot be removed: stop it instead");
         }
         var later = now.without(isUp);
-        var sums =
+        var arithmetic =
                 "%s. Without a member that is %s: %s.".formatted(now, isUp ? "up" : "down", later);
         return later.hasQuorum()
-                ? new Allowed(sums, Optional.empty())
-                : new Refused(sums, "bring a dead member back first, or remove that one instead");
+                ? new Allowed(arithmetic, Optional.empty())
+                : new Refused(arithmetic, "bring a dead member back first, or remove that one instead");
     }
 
     /**
@@ -92,14 +92,14 @@ public final class QuorumGuard {
      * the other added. Never the other way round, which would raise the quorum with a dead member
      * still in it.
      */
-    public static Verdict replaceDead(Voters now) {
+    public static QuorumVerdict replaceDead(Voters now) {
         return switch (remove(now, false)) {
             case Refused refused -> refused;
-            case Allowed(var sums, var _) ->
+            case Allowed(var arithmetic, var _) ->
                     switch (addVoter(now.without(false))) {
-                        case Refused(var more, var cure) -> new Refused(sums + " " + more, cure);
+                        case Refused(var more, var fix) -> new Refused(arithmetic + " " + more, fix);
                         case Allowed(var more, var warning) ->
-                                new Allowed(sums + " " + more, warning);
+                                new Allowed(arithmetic + " " + more, warning);
                     };
         };
     }
@@ -107,19 +107,19 @@ public final class QuorumGuard {
     /**
  * Whether the cluster keeps its quorum if this many healthy voters stop now.
  */
-    public static Verdict lose(Voters now, int ending) {
+    public static QuorumVerdict lose(Voters now, int stopping) {
         if (!now.hasQuorum()) {
             return noQuorum(now);
         }
-        var later = new Voters(now.started(), now.unstarted(), now.healthy() - ending);
-        var sums = "%s. Afterwards %s".formatted(now, Voters.are(later.healthy()));
+        var later = new Voters(now.started(), now.unstarted(), now.healthy() - stopping);
+        var arithmetic = "%s. Afterwards %s".formatted(now, Voters.are(later.healthy()));
         return later.hasQuorum()
                 ? new Allowed(
-                        sums + ".",
+                        arithmetic + ".",
                         later.tolerance() > 0
                                 ? Optional.empty()
                                 : Optional.of("no further failure is tolerated then"))
-                : new Refused(sums + ": writes would stop.", insteadOfLosing(now));
+                : new Refused(arithmetic + ": writes would stop.", insteadOfLosing(now));
     }
 
     private static String insteadOfLosing(Voters now) {
@@ -132,13 +132,13 @@ public final class QuorumGuard {
                 : "add members first: with three, one may fail";
     }
 
-    private static Verdict oneAtATime(Voters now) {
+    private static QuorumVerdict oneAtATime(Voters now) {
         return new Refused(
                 now + ". A member that was added has not started.",
                 "start or remove that member first: one at a time");
     }
 
-    private static Verdict noQuorum(Voters now) {
+    private static QuorumVerdict noQuorum(Voters now) {
         return new Refused(
                 now + ": the quorum is lost, nothing can be committed.",
                 "bring members back until %s healthy".formatted(Voters.are(now.quorum())));

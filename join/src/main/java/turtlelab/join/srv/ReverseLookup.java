@@ -21,7 +21,7 @@ public final class ReverseLookup {
         return matches.test(address.getCanonicalHostName())
                 || aliases(address).anyMatch(matches)
                 || (System.getProperty(HOSTS_FILE) == null
-                        && OwnNameServer.dns().names(address).stream().anyMatch(matches));
+                        && NameServerOverride.dns().names(address).stream().anyMatch(matches));
     }
 
     private static Stream<String> aliases(InetAddress address) {
@@ -31,7 +31,7 @@ public final class ReverseLookup {
                     .map(line -> List.of(line.replaceFirst("#.*", "").strip().split("\\s+", -1)))
                     .filter(
                             fields ->
-                                    DnsJava.writtenOut(fields.getFirst())
+                                    DnsJavaResolver.canonical(fields.getFirst())
                                             .equals(address.getHostAddress()))
                     .flatMap(fields -> fields.stream().skip(1));
         } catch (IOException _) { // a machine need not have a hosts file

@@ -28,8 +28,8 @@ public final class SrvCluster {
  * The domain to query, and the querying node.
  * @param suffix {@code --discovery-srv-name}; may be empty
  */
-    public record Question(String domain, String suffix, String name, List<String> peerUrls) {
-        public Question {
+    public record Query(String domain, String suffix, String name, List<String> peerUrls) {
+        public Query {
             peerUrls = List.copyOf(peerUrls);
         }
 
@@ -44,7 +44,7 @@ public final class SrvCluster {
  * @param targets {@code host:port} of every record, resolvable or not
  * @param problems why records were skipped
  */
-    public record Found(List<String> entries, Set<String> targets, List<String> problems) {
+    public record Result(List<String> entries, Set<String> targets, List<String> problems) {
         public String initialCluster() {
             return String.join(",", entries);
         }
@@ -52,26 +52,26 @@ public final class SrvCluster {
 
     /**
  * Queries once.
- * @throws DnsFailure if there is no usable record
+ * @throws DnsLookupException if there is no usable record
  */
-    public Found look(Question question) throws DnsFailure {
-        var search = new Search(question);
-        var secure = search.take("https", question.service("etcd-server-ssl"));
-        var plain = search.take("http", question.service("etcd-server"));
+    public Result lookup(Query query) throws DnsLookupException {
+        var search = new Search(query);
+        var secure = search.collect("https", query.service("etcd-server-ssl"));
+        var plain = search.collect("http", query.service("etcd-server"));
         if (search.entries.isEmpty()) {
             var missing = secure.isPresent() && plain.isPresent();
-            throw new DnsFailure(
+            throw new DnsLookupException(
                     "error querying DNS SRV records for _%s %s"
                             .formatted(
-                                    question.service("etcd-server-ssl"),
+                                    query.service("etcd-server-ssl"),
                                     String.join("; ", search.failures)),
                     missing);
         }
-        return new Found(search.entries, search.targets, search.problems);
+        return new Result(search.entries, search.targets, search.problems);
     }
 
     private final class Search {
-        private final Question question;
+        private final Query query;
         private final Map<String, String> own = new HashMap<>();
         private final List<String> entries = new ArrayList<>();
         private final Set<String> targets = new LinkedHashSet<>();
@@ -79,9 +79,9 @@ public final class SrvCluster {
         private final List<String> failures = new ArrayList<>();
         private int number;
 
-        Search(Question question) {
-            this.question = question;
-            for (var url : question.peerUrls()) {
+        Search(Query query) {
+            this.query = query;
+            for (var url : query.peerUrls()) {
                 var peer = UrlAuthority.of(URI.create(url));
                 resolve(peer.host(), peer.port()).ifPresent(it -> own.put(it, url));
             }
@@ -90,25 +90,25 @@ public final class SrvCluster {
         /**
  * Adds a service's records; returns the error if the lookup fails.
  */
-        Optional<String> take(String scheme, String service) {
+        Optional<String> collect(String scheme, String service) {
             try {
-                var records = dns.targets(service, question.domain());
-                records.forEach(record -> take(scheme, service, record));
+                var records = dns.targets(service, query.domain());
+                records.forEach(record -> collect(scheme, service, record));
                 return Optional.empty();
-            } catch (DnsFailure e) {
+            } catch (DnsLookupException e) {
                 failures.add(String.valueOf(e.getMessage()));
                 return Optional.of(String.valueOf(e.getMessage()));
             }
         }
 
-        private void take(String scheme, String service, SrvTarget target) {
+        private void collect(String scheme, String service, SrvTarget target) {
             targets.add(target.hostPort());
-            var place = resolve(target.host(), target.port());
-            if (place.isEmpty()) {
+            var address = resolve(target.host(), target.port());
+            if (address.isEmpty()) {
                 problem("cannot resolve %s, which %s names".formatted(target.hostPort(), service));
                 return;
             }
-            var ownUrl = own.get(place.get());
+            var ownUrl = own.get(address.get());
             if (ownUrl != null && !ownUrl.startsWith(scheme + "://")) {
                 problem(
                         ("bootstrap at %s://%s from DNS for %s has scheme mismatch with expected"
@@ -116,7 +116,7 @@ public final class SrvCluster {
                                 .formatted(scheme, target.hostPort(), service, ownUrl));
                 return;
             }
-            var name = ownUrl == null ? String.valueOf(number++) : question.name();
+            var name = ownUrl == null ? String.valueOf(number++) : query.name();
             entries.add("%s=%s://%s".formatted(name, scheme, target.hostPort()));
         }
 
@@ -129,7 +129,7 @@ public final class SrvCluster {
         private Optional<String> resolve(String host, int port) {
             try {
                 return dns.addresses(host).stream().findFirst().map(it -> it + ":" + port);
-            } catch (DnsFailure e) {
+            } catch (DnsLookupException e) {
                 LOG.debug("{}", e.getMessage());
                 return Optional.empty();
             }
@@ -139,13 +139,13 @@ public final class SrvCluster {
     /**
  * Explains why no SRV record matches this node.
  */
-    public static String comparison(Question question, Found found) {
+    public static String comparison(Query query, Result result) {
         return "SRV records lead to %s; our own peer URLs are %s%s"
                 .formatted(
-                        String.join(", ", found.targets()),
-                        String.join(", ", question.peerUrls()),
-                        found.problems().isEmpty()
+                        String.join(", ", result.targets()),
+                        String.join(", ", query.peerUrls()),
+                        result.problems().isEmpty()
                                 ? ""
-                                : " (" + String.join("; ", found.problems()) + ")");
+                                : " (" + String.join("; ", result.problems()) + ")");
     }
 }

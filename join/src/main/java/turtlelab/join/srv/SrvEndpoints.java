@@ -11,34 +11,34 @@ import java.util.stream.Collectors;
  */
 public final class SrvEndpoints {
     private final Dns dns;
-    private final RandomGenerator chance;
+    private final RandomGenerator random;
 
-    public SrvEndpoints(Dns dns, RandomGenerator chance) {
+    public SrvEndpoints(Dns dns, RandomGenerator random) {
         this.dns = dns;
-        this.chance = chance;
+        this.random = random;
     }
 
     /**
  * A domain's client URLs: HTTPS first, then HTTP.
  * @param suffix {@code --discovery-srv-name}; may be empty
  * @param withPlain whether to include {@code http} URLs
- * @throws DnsFailure with both reasons if there are none
+ * @throws DnsLookupException with both reasons if there are none
  */
-    public List<String> find(String domain, String suffix, boolean withPlain) throws DnsFailure {
+    public List<String> find(String domain, String suffix, boolean withPlain) throws DnsLookupException {
         var tail = suffix.isEmpty() ? "" : "-" + suffix;
         var urls = new ArrayList<String>();
         var failures = new ArrayList<String>();
-        take("https", "etcd-client-ssl" + tail, domain, urls, failures);
+        collect("https", "etcd-client-ssl" + tail, domain, urls, failures);
         if (withPlain) {
-            take("http", "etcd-client" + tail, domain, urls, failures);
+            collect("http", "etcd-client" + tail, domain, urls, failures);
         }
         if (urls.isEmpty()) {
-            throw new DnsFailure(String.join("; ", failures), true);
+            throw new DnsLookupException(String.join("; ", failures), true);
         }
         return urls;
     }
 
-    private void take(
+    private void collect(
             String scheme,
             String service,
             String domain,
@@ -48,7 +48,7 @@ public final class SrvEndpoints {
             for (var target : ordered(dns.targets(service, domain))) {
                 urls.add(scheme + "://" + target.hostPort());
             }
-        } catch (DnsFailure e) {
+        } catch (DnsLookupException e) {
             failures.add(String.valueOf(e.getMessage()));
         }
     }
@@ -58,20 +58,20 @@ public final class SrvEndpoints {
                 targets.stream().collect(Collectors.groupingBy(SrvTarget::priority)).entrySet();
         return byPriority.stream()
                 .sorted(java.util.Map.Entry.comparingByKey())
-                .flatMap(entry -> drawn(entry.getValue()).stream())
+                .flatMap(entry -> weightedShuffle(entry.getValue()).stream())
                 .toList();
     }
 
     /**
  * Targets of weight 0 come first in the running sum, as the RFC requires, so they can be drawn.
  */
-    private List<SrvTarget> drawn(List<SrvTarget> equals) {
+    private List<SrvTarget> weightedShuffle(List<SrvTarget> equals) {
         var left = new ArrayList<>(equals);
         left.sort(Comparator.comparingInt(SrvTarget::weight));
         var drawn = new ArrayList<SrvTarget>();
         while (!left.isEmpty()) {
             var sum = left.stream().mapToInt(SrvTarget::weight).sum();
-            int mark = chance.nextInt(sum + 1);
+            int mark = random.nextInt(sum + 1);
             int at = 0;
             for (int run = left.getFirst().weight(); run < mark; run += left.get(at).weight()) {
                 at++;

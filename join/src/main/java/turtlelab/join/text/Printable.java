@@ -11,7 +11,7 @@ public final class Printable {
     /**
  * Control, direction and line-break characters; joiners in words and emoji are kept.
  */
-    private static final Pattern UNSEEN =
+    private static final Pattern UNPRINTABLE =
             Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Zl}\\p{Zp}&&[^\\x{200c}\\x{200d}]]");
 
     private Printable() {}
@@ -24,18 +24,18 @@ public final class Printable {
     /**
  * One line, with the given replacement for each such character.
  */
-    public static String line(String text, String instead) {
-        return UNSEEN.matcher(text).replaceAll(Matcher.quoteReplacement(instead));
+    public static String line(String text, String replacement) {
+        return UNPRINTABLE.matcher(text).replaceAll(Matcher.quoteReplacement(replacement));
     }
 
     /**
  * Replaces each such character by its Unicode escape, as in Java and JSON.
  */
-    public static String spelt(String text) {
-        return UNSEEN.matcher(text).replaceAll(it -> Matcher.quoteReplacement(numbers(it.group())));
+    public static String escaped(String text) {
+        return UNPRINTABLE.matcher(text).replaceAll(it -> Matcher.quoteReplacement(unicodeEscapes(it.group())));
     }
 
-    private static String numbers(String unseen) {
-        return unseen.chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining());
+    private static String unicodeEscapes(String characters) {
+        return characters.chars().mapToObj("\\u%04x"::formatted).collect(Collectors.joining());
     }
 }

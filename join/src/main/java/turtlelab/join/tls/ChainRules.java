@@ -1,6 +1,6 @@
 package turtlelab.join.tls;
 
-import static turtlelab.join.tls.Trust.Refused;
+import static turtlelab.join.tls.CaTrustManager.RejectedException;
 
 import java.io.IOException;
 import java.security.AlgorithmParameters;
@@ -66,8 +66,8 @@ final class ChainRules {
         }
     }
 
-    private static void checkDates(X509Certificate certificate) throws Refused {
-        var defect = new Holder(certificate).untimely(Instant.now());
+    private static void checkDates(X509Certificate certificate) throws RejectedException {
+        var defect = new CertificateInfo(certificate).validityError(Instant.now());
         if (defect.isPresent()) {
             throw refused(certificate, defect.get());
         }
@@ -118,7 +118,7 @@ final class ChainRules {
         }
     }
 
-    private static void checkIssuer(X509Certificate issuer, int intermediatesBelow) throws Refused {
+    private static void checkIssuer(X509Certificate issuer, int intermediatesBelow) throws RejectedException {
         var usage = issuer.getKeyUsage();
         if (issuer.getBasicConstraints() < 0 || (usage != null && !usage[KEY_CERT_SIGN])) {
             throw refused(
@@ -131,7 +131,7 @@ final class ChainRules {
         }
     }
 
-    private static Refused refused(X509Certificate certificate, String defect) {
-        return new Refused(defect + " (" + certificate.getSubjectX500Principal() + ")");
+    private static RejectedException refused(X509Certificate certificate, String defect) {
+        return new RejectedException(defect + " (" + certificate.getSubjectX500Principal() + ")");
     }
 }

@@ -1,6 +1,6 @@
 package turtlelab.join.tls;
 
-import static turtlelab.join.tls.Trust.Refused;
+import static turtlelab.join.tls.CaTrustManager.RejectedException;
 
 import java.security.GeneralSecurityException;
 import java.security.cert.CertPathValidator;
@@ -37,8 +37,8 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
             List<X509Certificate> presented,
             ChainRules.Role role,
             Predicate<String> allowsAlgorithm)
-            throws Refused {
-        var defects = new ArrayList<Refused>();
+            throws RejectedException {
+        var defects = new ArrayList<RejectedException>();
         for (var path : paths(presented)) {
             try {
                 ChainRules.check(path, role, allowsAlgorithm);
@@ -46,14 +46,14 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
                     validate(path.get(i - 1), path.get(i));
                 }
                 return;
-            } catch (Refused e) {
+            } catch (RejectedException e) {
                 defects.add(e);
             } catch (GeneralSecurityException e) {
-                defects.add(new Refused("x509: " + e.getMessage()));
+                defects.add(new RejectedException("x509: " + e.getMessage()));
             }
         }
         throw defects.isEmpty()
-                ? new Refused(
+                ? new RejectedException(
                         "x509: certificate signed by unknown authority; " + unknownAuthorityHint)
                 : defects.getFirst();
     }
@@ -73,7 +73,7 @@ record ChainVerifier(List<X509Certificate> roots, String unknownAuthorityHint) {
             for (var issuer : possibleIssuers(path, presented)) {
                 checks++;
                 if (checks <= MAX_SIGNATURE_CHECKS
-                        && new Holder(path.getLast()).isSignedBy(issuer)) {
+                        && new CertificateInfo(path.getLast()).isSignedBy(issuer)) {
                     partial.add(Stream.concat(path.stream(), Stream.of(issuer)).toList());
                 }
             }

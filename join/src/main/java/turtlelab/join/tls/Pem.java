@@ -28,13 +28,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import turtlelab.join.text.WholeFile;
+import turtlelab.join.text.AtomicFile;
 
 /**
- * A reader and writer of certificate, key and CRL files. Invalid input throws {@link UnusableFile}.
+ * A reader and writer of certificate, key and CRL files. Invalid input throws {@link TlsFileException}.
  */
 public final class Pem {
-    private static final int MOST_BYTES = 4 << 20;
+    private static final int MAX_BYTES = 4 << 20;
     private static final List<String> ALGORITHMS = List.of("EC", "RSA", "EdDSA");
 
     private Pem() {}
@@ -44,18 +44,18 @@ public final class Pem {
  */
     public static byte[] bytes(Path file) {
         try (var in = Files.newInputStream(file)) {
-            var bytes = in.readNBytes(MOST_BYTES);
-            if (bytes.length == MOST_BYTES) {
-                throw new UnusableFile(file + " is too large for a certificate or a key");
+            var bytes = in.readNBytes(MAX_BYTES);
+            if (bytes.length == MAX_BYTES) {
+                throw new TlsFileException(file + " is too large for a certificate or a key");
             }
             return bytes;
         } catch (NoSuchFileException e) {
-            throw new UnusableFile("open " + file + ": no such file or directory", e);
+            throw new TlsFileException("open " + file + ": no such file or directory", e);
         } catch (AccessDeniedException e) {
-            throw new UnusableFile(
+            throw new TlsFileException(
                     "open " + file + ": permission denied; let this user read it", e);
         } catch (IOException e) {
-            throw new UnusableFile("read " + file + ": " + e.getMessage(), e);
+            throw new TlsFileException("read " + file + ": " + e.getMessage(), e);
         }
     }
 
@@ -86,7 +86,7 @@ public final class Pem {
             throw damaged(file, e);
         }
         if (all.isEmpty()) {
-            throw new UnusableFile(
+            throw new TlsFileException(
                     "tls: failed to find any PEM data in certificate input: "
                             + file
                             + " must have a BEGIN CERTIFICATE");
@@ -100,7 +100,7 @@ public final class Pem {
     public static PrivateKey privateKey(Path file) {
         var text = text(file);
         if (text.contains("BEGIN ENCRYPTED") || text.contains("4,ENCRYPTED")) {
-            throw new UnusableFile(
+            throw new TlsFileException(
                     "tls: the key in "
                             + file
                             + " is encrypted: `openssl pkey` writes it without its password");
@@ -108,13 +108,13 @@ public final class Pem {
         try {
             var der = blocks(text, "(?:[A-Z0-9]+ )?PRIVATE KEY");
             if (der.isEmpty()) {
-                throw new UnusableFile(
+                throw new TlsFileException(
                         "tls: failed to find any PEM data in key input: "
                                 + file
                                 + " must have a BEGIN PRIVATE KEY");
             }
-            var pkcs8 = new PKCS8EncodedKeySpec(KeyForms.asPkcs8(der.getFirst()));
-            return ofAnyKind(it -> it.generatePrivate(pkcs8));
+            var pkcs8 = new PKCS8EncodedKeySpec(KeyFormats.asPkcs8(der.getFirst()));
+            return tryAlgorithms(it -> it.generatePrivate(pkcs8));
         } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
             throw damaged(file, e);
         }
@@ -137,27 +137,27 @@ public final class Pem {
     /**
  * Derives the public key from an RSA or EC private key file.
  */
-    public static PublicKey publicHalf(Path file) {
+    public static PublicKey derivePublicKey(Path file) {
         try {
-            return decodedPublicKey(KeyForms.publicHalf(privateKey(file).getEncoded()));
+            return decodedPublicKey(KeyFormats.derivePublicKey(privateKey(file).getEncoded()));
         } catch (GeneralSecurityException | IOException e) {
             throw damaged(file, e);
         }
     }
 
     private static PublicKey decodedPublicKey(byte[] der) throws GeneralSecurityException {
-        return ofAnyKind(it -> it.generatePublic(new X509EncodedKeySpec(der)));
+        return tryAlgorithms(it -> it.generatePublic(new X509EncodedKeySpec(der)));
     }
 
-    private interface Decoding<K> {
-        K by(KeyFactory factory) throws InvalidKeySpecException;
+    private interface Decoder<K> {
+        K decode(KeyFactory factory) throws InvalidKeySpecException;
     }
 
-    private static <K> K ofAnyKind(Decoding<K> decoding) throws GeneralSecurityException {
+    private static <K> K tryAlgorithms(Decoder<K> decoder) throws GeneralSecurityException {
         var failure = new InvalidKeySpecException("no key of " + ALGORITHMS);
         for (var algorithm : ALGORITHMS) {
             try {
-                return decoding.by(KeyFactory.getInstance(algorithm));
+                return decoder.decode(KeyFactory.getInstance(algorithm));
             } catch (InvalidKeySpecException e) {
                 failure.addSuppressed(e);
             }
@@ -185,11 +185,11 @@ public final class Pem {
         }
     }
 
-    private static UnusableFile damaged(Path file, Exception why) {
-        if (TlsTrouble.isEmptySubject(why)) {
-            return new UnusableFile(file + ": " + TlsTrouble.EMPTY_SUBJECT, why);
+    private static TlsFileException damaged(Path file, Exception cause) {
+        if (TlsErrors.isEmptySubject(cause)) {
+            return new TlsFileException(file + ": " + TlsErrors.EMPTY_SUBJECT, cause);
         }
-        return new UnusableFile("tls: " + file + " is damaged or of another kind: replace it", why);
+        return new TlsFileException("tls: " + file + " is damaged or of another kind: replace it", cause);
     }
 
     private static List<byte[]> blocks(String text, String label) {
@@ -212,7 +212,7 @@ public final class Pem {
         try {
             var folder = Files.createDirectories(file.toAbsolutePath().resolveSibling(""));
             Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwx------"));
-            WholeFile.writePrivately(file, text);
+            AtomicFile.writePrivately(file, text);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

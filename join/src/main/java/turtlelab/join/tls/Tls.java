@@ -21,38 +21,38 @@ public final class Tls {
  * No certificate, and the system's trusted CAs.
  */
     public static final Tls NONE =
-            new Tls(Optional.empty(), new Trust(Optional.empty(), false, Trust.Objection.NONE));
+            new Tls(Optional.empty(), new CaTrustManager(Optional.empty(), false, CaTrustManager.ChainPolicy.NONE));
 
-    private final Optional<Papers> papers;
-    private final Trust trust;
+    private final Optional<CertifiedKey> identity;
+    private final CaTrustManager trustManager;
     private @Nullable SSLContext context;
     private @Nullable SSLSocketFactory sockets;
 
-    public Tls(Optional<Papers> papers, Trust trust) {
-        this.papers = papers;
-        this.trust = trust;
+    public Tls(Optional<CertifiedKey> identity, CaTrustManager trustManager) {
+        this.identity = identity;
+        this.trustManager = trustManager;
     }
 
     /**
  * Whether the URL uses HTTPS.
  */
-    public static boolean isWantedBy(String url) {
+    public static boolean isHttps(String url) {
         return url.regionMatches(true, 0, "https:", 0, "https:".length());
     }
 
-    public KeyManager[] keys() {
-        return new KeyManager[] {new ShownPapers(papers)};
+    public KeyManager[] keyManagers() {
+        return new KeyManager[] {new SingleKeyManager(identity)};
     }
 
-    public Trust trust() {
-        return trust;
+    public CaTrustManager trustManager() {
+        return trustManager;
     }
 
     public synchronized SSLContext context() {
         try {
             if (context == null) {
                 context = SSLContext.getInstance("TLS");
-                context.init(keys(), new TrustManager[] {trust}, null);
+                context.init(keyManagers(), new TrustManager[] {trustManager}, null);
             }
             return context;
         } catch (GeneralSecurityException e) {
@@ -64,7 +64,7 @@ public final class Tls {
  * Creates an unconnected connection without a proxy; plain for {@code http}.
  */
     public HttpURLConnection open(URI url) throws IOException {
-        if (isWantedBy(url.toString())) {
+        if (isHttps(url.toString())) {
             // Equivalent to Java's default, which would load all system CAs eagerly.
             HttpsURLConnection.setDefaultSSLSocketFactory(NONE.sockets());
         }

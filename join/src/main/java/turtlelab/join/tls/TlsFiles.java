@@ -6,39 +6,39 @@ import java.util.Optional;
 /**
  * The paths of an endpoint's TLS files as given by flags; empty for none.
  */
-public record TlsFiles(String certificate, String key, String authorities) {
+public record TlsFiles(String certificate, String key, String caFile) {
     public static final TlsFiles NONE = new TlsFiles("", "", "");
 
-    public boolean hasPapers() {
+    public boolean hasIdentity() {
         return !certificate.isEmpty() || !key.isEmpty();
     }
 
-    /** Reads certificate and key; throws {@link UnusableFile}. */
-    public Optional<Papers> papers() {
+    /** Reads certificate and key; throws {@link TlsFileException}. */
+    public Optional<CertifiedKey> identity() {
         if (certificate.isEmpty() != key.isEmpty()) {
-            throw new UnusableFile(
+            throw new TlsFileException(
                     "KeyFile and CertFile must both be present[key: %s, cert: %s]"
                             .formatted(key, certificate));
         }
-        return hasPapers()
-                ? Optional.of(Papers.read(Path.of(certificate), Path.of(key)))
+        return hasIdentity()
+                ? Optional.of(CertifiedKey.read(Path.of(certificate), Path.of(key)))
                 : Optional.empty();
     }
 
     /**
- * Reads the CA file; throws {@link UnusableFile}.
+ * Reads the CA file; throws {@link TlsFileException}.
  */
-    public Trust trust(boolean believesServers, Trust.Objection objection) {
-        return new Trust(
-                Optional.of(authorities).filter(it -> !it.isEmpty()).map(Path::of),
-                believesServers,
-                objection);
+    public CaTrustManager trustManager(boolean skipVerify, CaTrustManager.ChainPolicy policy) {
+        return new CaTrustManager(
+                Optional.of(caFile).filter(it -> !it.isEmpty()).map(Path::of),
+                skipVerify,
+                policy);
     }
 
     /**
- * Reads all files, for a client that verifies servers; throws {@link UnusableFile}.
+ * Reads all files, for a client that verifies servers; throws {@link TlsFileException}.
  */
     public Tls read() {
-        return equals(NONE) ? Tls.NONE : new Tls(papers(), trust(false, Trust.Objection.NONE));
+        return equals(NONE) ? Tls.NONE : new Tls(identity(), trustManager(false, CaTrustManager.ChainPolicy.NONE));
     }
 }

@@ -47,17 +47,17 @@ public final class ConfigKeys {
 
     private static final Set<String> LISTS = Set.of("cipher-suites", "log-output", "log-outputs");
 
-    private record Key(String flag, String place) {}
+    private record Key(String flag, String path) {}
 
     private ConfigKeys() {}
 
     /**
  * The path at which etcd 3.4 reads this flag.
  */
-    public static String placeOf(String flag) {
+    public static String pathOf(String flag) {
         return IN_SECTIONS.stream()
                 .filter(it -> it.flag.equals(flag))
-                .map(Key::place)
+                .map(Key::path)
                 .findFirst()
                 .orElse(flag);
     }
@@ -65,9 +65,9 @@ public final class ConfigKeys {
     /**
  * The flag at this path in a section; case-insensitive, as in etcd.
  */
-    public static Optional<String> flagAt(String place) {
+    public static Optional<String> flagAt(String path) {
         return IN_SECTIONS.stream()
-                .filter(it -> it.place.equalsIgnoreCase(place))
+                .filter(it -> it.path.equalsIgnoreCase(path))
                 .map(Key::flag)
                 .findFirst();
     }
@@ -75,8 +75,8 @@ public final class ConfigKeys {
     /**
  * All paths inside sections.
  */
-    public static List<String> places() {
-        return IN_SECTIONS.stream().map(Key::place).toList();
+    public static List<String> paths() {
+        return IN_SECTIONS.stream().map(Key::path).toList();
     }
 
     /**

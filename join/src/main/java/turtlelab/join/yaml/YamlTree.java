@@ -12,12 +12,12 @@ public record YamlTree(ObjectNode root, Map<String, Integer> lines) {
     /**
  * The line of this path or else of its nearest ancestor; 0 if the file has neither.
  */
-    public int lineOf(String place) {
-        var here = place;
-        while (!here.isEmpty() && !lines.containsKey(here)) {
-            int end = Math.max(here.lastIndexOf('.'), here.lastIndexOf('['));
-            here = here.substring(0, Math.max(0, end));
+    public int lineOf(String path) {
+        var current = path;
+        while (!current.isEmpty() && !lines.containsKey(current)) {
+            int end = Math.max(current.lastIndexOf('.'), current.lastIndexOf('['));
+            current = current.substring(0, Math.max(0, end));
         }
-        return lines.getOrDefault(here, 0);
+        return lines.getOrDefault(current, 0);
     }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.params.provider.ValueSource;
  * G11, G18, G19: which key sets the size, and which values are invalid.
  */
 class IdealSizeTest {
-    private static Stored key(String key, String value, long revision) {
-        return new Stored(key, value, revision, revision);
+    private static StoredKey key(String key, String value, long revision) {
+        return new StoredKey(key, value, revision, revision);
     }
 
     @Test
@@ -44,20 +44,20 @@ class IdealSizeTest {
         "65539,65539 members are not possible",
         "99999999999999999999,is not a number of members"
     })
-    void nonsenseIsComplainedAboutAndChangesNothing(String nonsense, String complaint) {
+    void anInvalidSizeIsReportedAndIgnored(String invalid, String error) {
         var held = key(AutoKeys.SIZE, "3", 7);
-        var size = IdealSize.among(List.of(held, key(AutoKeys.SIZE_2016, nonsense, 9)));
+        var size = IdealSize.among(List.of(held, key(AutoKeys.SIZE_2016, invalid, 9)));
         assertThat(size.wanted()).isEqualTo(3);
-        assertThat(size.complaint().orElseThrow())
+        assertThat(size.error().orElseThrow())
                 .startsWith(AutoKeys.SIZE_2016)
-                .contains(complaint)
+                .contains(error)
                 .contains("use 1 to 65535");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1", "5", " 3\n", "+7", "65535"})
     void aNumberOfMembersIsTaken(String text) {
-        assertThat(IdealSize.refusal(text)).isEmpty();
+        assertThat(IdealSize.validationError(text)).isEmpty();
     }
 
     @Test

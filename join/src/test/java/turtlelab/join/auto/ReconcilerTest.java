@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.cluster.Health.State;
+import turtlelab.join.cluster.ProbedHealth.State;
 
 /**
  * Tests of the reconciler's decisions, case by case.
@@ -15,10 +15,10 @@ class ReconcilerTest {
     class Growing {
         @Test
         void oneMemberNominatesOneVolunteerAndNotTwo() {
-            var scene = new Scene().size(3).members("h1").offers("h1", "h2", "h3");
-            assertThat(scene.step()).isEqualTo("nominate h2");
-            assertThat(scene.decide().why()).isEqualTo("1 of 3 members; h2 is next");
-            assertThat(scene.decide().sums()).contains("A learner does not vote, so the quorum is unchanged.");
+            var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
+            assertThat(builder.step()).isEqualTo("nominate h2");
+            assertThat(builder.decide().why()).isEqualTo("1 of 3 members; h2 is next");
+            assertThat(builder.decide().calculation()).contains("A learner does not vote, so the quorum is unchanged.");
         }
 
         /**
@@ -26,54 +26,54 @@ class ReconcilerTest {
  */
         @Test
         void itGoesOnUntilTheNumberIsRight() {
-            var scene = new Scene().size(5).members("h1", "h2", "h3");
-            scene.offers("h1", "h2", "h3", "h4", "h5");
-            assertThat(scene.step()).isEqualTo("nominate h4");
-            assertThat(scene.members("h4").step()).isEqualTo("nominate h5");
-            assertThat(scene.members("h5").step()).isEqualTo("nothing");
+            var builder = new ReconcileFixture().size(5).members("h1", "h2", "h3");
+            builder.offers("h1", "h2", "h3", "h4", "h5");
+            assertThat(builder.step()).isEqualTo("nominate h4");
+            assertThat(builder.members("h4").step()).isEqualTo("nominate h5");
+            assertThat(builder.members("h5").step()).isEqualTo("nothing");
         }
 
         @Test
         void aFourthHostWaitsAsAVolunteerWhileThreeAreWanted() {
-            var scene = new Scene().size(3).members("h1", "h2", "h3");
-            var decision = scene.offers("h1", "h2", "h3", "h4").decide();
-            assertThat(decision.step()).isEqualTo(new Step.Settled());
+            var builder = new ReconcileFixture().size(3).members("h1", "h2", "h3");
+            var decision = builder.offers("h1", "h2", "h3", "h4").decide();
+            assertThat(decision.step()).isEqualTo(new ReconcileStep.Settled());
             assertThat(decision.why()).isEqualTo("as many members as wanted");
         }
 
         @Test
-        void withoutAFreeVolunteerItSaysWhoIsLeftAlone() {
-            var scene = new Scene().size(3).members("h1").offers("h1", "h2");
-            var decision = scene.key(AutoKeys.PENALTY + "h2", "1").decide();
-            assertThat(decision.step()).isEqualTo(new Step.Settled());
+        void withoutAFreeVolunteerItNamesThePenalisedHosts() {
+            var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
+            var decision = builder.key(AutoKeys.PENALTY + "h2", "1").decide();
+            assertThat(decision.step()).isEqualTo(new ReconcileStep.Settled());
             assertThat(decision.why())
                     .isEqualTo("1 of 3 members; no volunteer is free (left alone for a while: h2)");
         }
 
         @Test
         void aRevokedVolunteerIsNotNominated() {
-            var scene = new Scene().size(3).members("h1").offers("h1", "h2", "h3");
-            assertThat(scene.key(AutoKeys.REVOKED + "h2", "").step()).isEqualTo("nominate h3");
+            var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
+            assertThat(builder.key(AutoKeys.REVOKED + "h2", "").step()).isEqualTo("nominate h3");
         }
     }
 
     @Nested
-    class ANewcomer {
-        private final Scene scene = new Scene().size(3).members("h1").offers("h1", "h2", "h3");
+    class APendingMember {
+        private final ReconcileFixture builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2", "h3");
 
-        private Scene starting() {
-            return scene.nominated("h2").key(AutoKeys.START + "h2", "1");
+        private ReconcileFixture starting() {
+            return builder.nominated("h2").key(AutoKeys.START + "h2", "1");
         }
 
         @Test
         void isWaitedForWhileItsStartLeaseRuns() {
             var decision = starting().learner("h2", false, false).decide();
-            assertThat(decision.step()).isEqualTo(new Step.Hold());
+            assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
             assertThat(decision.why()).isEqualTo("waiting for h2 to start and catch up");
         }
 
         @Test
-        void getsItsVoteWhenItHasCaughtUp() {
+        void isPromotedWhenItHasCaughtUp() {
             assertThat(starting().learner("h2", true, true).step()).isEqualTo("promote h2");
         }
 
@@ -83,33 +83,33 @@ class ReconcilerTest {
         }
 
         @Test
-        void isTakenBackAndLeftAloneWhenItDoesNotStartInTime() {
-            var decision = scene.nominated("h2").learner("h2", false, false).decide();
-            assertThat(Entry.words(decision.step())).isEqualTo("withdraw h2");
+        void isWithdrawnAndPenalisedWhenItDoesNotStartInTime() {
+            var decision = builder.nominated("h2").learner("h2", false, false).decide();
+            assertThat(DecisionLogEntry.describe(decision.step())).isEqualTo("withdraw h2");
             assertThat(decision.why())
                     .isEqualTo("h2 was nominated and did not get its vote in time");
-            assertThat(((Step.Remove) decision.step()).cause().isFailure()).isTrue();
+            assertThat(((ReconcileStep.Remove) decision.step()).cause().isFailure()).isTrue();
         }
 
         @Test
-        void isTakenBackAtOnceWhenItsHostIsGone() {
-            var scene = new Scene().size(3).members("h1").offers("h1", "h3");
-            scene.nominated("h2").key(AutoKeys.START + "h2", "1").learner("h2", true, true);
-            assertThat(scene.decide().why()).isEqualTo("h2 volunteers no more");
-            assertThat(scene.step()).isEqualTo("withdraw h2");
+        void isWithdrawnAtOnceWhenItsHostIsGone() {
+            var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h3");
+            builder.nominated("h2").key(AutoKeys.START + "h2", "1").learner("h2", true, true);
+            assertThat(builder.decide().why()).isEqualTo("h2 volunteers no more");
+            assertThat(builder.step()).isEqualTo("withdraw h2");
         }
 
         @Test
-        void addedByHandIsLeftToHands() {
-            var decision = new Scene().size(3).members("h1").offers("h1", "h2");
+        void addedManuallyIsLeftToTheOperator() {
+            var decision = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
             assertThat(decision.learner("h9", false, false).decide().why())
                     .contains("was added by hand")
                     .contains("promote or remove it");
         }
 
         @Test
-        void getsNoVoteThatCouldCostTheQuorum() {
-            var crowded = new Scene().size(5).members("h1", "h2").silent("h3", State.DEAD);
+        void isNotPromotedIfThatRisksTheQuorum() {
+            var crowded = new ReconcileFixture().size(5).members("h1", "h2").silent("h3", State.DEAD);
             crowded.silent("h4", State.DEAD).offers("h1", "h2", "h3", "h4", "h5");
             crowded.nominated("h5").key(AutoKeys.START + "h5", "1").learner("h5", true, true);
             assertThat(crowded.step()).isEqualTo("hold");
@@ -118,139 +118,139 @@ class ReconcilerTest {
     }
 
     @Nested
-    class Parting {
+    class Leaving {
         @Test
         void aDeadMemberWithoutAHostIsRemoved() {
-            var scene = new Scene().size(3).members("h1", "h2").silent("h3", State.DEAD);
-            var decision = scene.offers("h1", "h2", "h4").decide();
-            assertThat(Entry.words(decision.step())).isEqualTo("remove dead h3");
-            assertThat(decision.sums()).contains("Without a member that is down");
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
+            var decision = builder.offers("h1", "h2", "h4").decide();
+            assertThat(DecisionLogEntry.describe(decision.step())).isEqualTo("remove dead h3");
+            assertThat(decision.calculation()).contains("Without a member that is down");
         }
 
         @Test
         void aSilentOneIsWaitedForUntilItCountsAsDead() {
-            var scene = new Scene().size(3).members("h1", "h2").silent("h3", State.UNKNOWN);
-            assertThat(scene.offers("h1", "h2", "h4").decide().why())
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.UNKNOWN);
+            assertThat(builder.offers("h1", "h2", "h4").decide().why())
                     .isEqualTo("h3 volunteers no more and its member is silent: dead after 10 s");
         }
 
         /** A process that still volunteers is not gone, whatever its server does. */
         @Test
         void aSilentMemberWhoseHostStillVolunteersStays() {
-            var scene = new Scene().size(3).members("h1", "h2").silent("h3", State.DEAD);
-            assertThat(scene.offers("h1", "h2", "h3", "h4").step()).isEqualTo("nothing");
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
+            assertThat(builder.offers("h1", "h2", "h3", "h4").step()).isEqualTo("nothing");
         }
 
         @Test
-        void whoNoLongerVolunteersIsLetGo() {
-            var scene = new Scene().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
-            assertThat(scene.step()).isEqualTo("let go h3");
+        void aHostThatNoLongerVolunteersIsRemoved() {
+            var builder = new ReconcileFixture().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
+            assertThat(builder.step()).isEqualTo("let go h3");
         }
 
         /**
  * A new leader does not yet know which members are down.
  */
         @Test
-        void aNewLeaderListensFirst() {
-            var scene = new Scene().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
-            assertThat(scene.calm(Duration.ofMillis(400)).decide().why())
+        void aNewLeaderWaitsBeforeRemoving() {
+            var builder = new ReconcileFixture().size(3).members("h1", "h2", "h3").offers("h1", "h2", "h4");
+            assertThat(builder.stableFor(Duration.ofMillis(400)).decide().why())
                     .isEqualTo(
                             "h3 volunteers no more; first the others must be heard for a moment");
         }
 
         @Test
-        void theDeadGoBeforeThoseWhoWantToLeave() {
-            var scene = new Scene().size(5).members("h1", "h2", "h3", "h4");
-            scene.silent("h5", State.DEAD).offers("h1", "h3", "h4");
-            assertThat(scene.step()).isEqualTo("remove dead h5");
+        void deadMembersAreRemovedBeforeLeavingOnes() {
+            var builder = new ReconcileFixture().size(5).members("h1", "h2", "h3", "h4");
+            builder.silent("h5", State.DEAD).offers("h1", "h3", "h4");
+            assertThat(builder.step()).isEqualTo("remove dead h5");
         }
 
         @Test
-        void aLeaderThatLeavesHandsOverFirstToTheLowestWhoStays() {
-            var scene = new Scene().size(3).members("h1", "h2", "h3").offers("h3", "h4");
-            assertThat(scene.step()).isEqualTo("hand over to h3");
-            var all = new Scene().size(3).members("h1", "h2", "h3").offers("h2", "h3");
+        void aLeavingLeaderTransfersToTheFirstRemainingHost() {
+            var builder = new ReconcileFixture().size(3).members("h1", "h2", "h3").offers("h3", "h4");
+            assertThat(builder.step()).isEqualTo("hand over to h3");
+            var all = new ReconcileFixture().size(3).members("h1", "h2", "h3").offers("h2", "h3");
             assertThat(all.step()).isEqualTo("hand over to h2");
         }
 
         @Test
         void theLastMemberStays() {
-            var scene = new Scene().size(3).members("h1");
-            assertThat(scene.decide().why())
+            var builder = new ReconcileFixture().size(3).members("h1");
+            assertThat(builder.decide().why())
                     .isEqualTo("h1 volunteers no more, but it is the last member");
         }
 
         @Test
-        void nobodyLeavesWhomTheQuorumNeeds() {
-            var scene = new Scene().size(3).members("h1", "h2").silent("h3", State.DEAD);
-            var decision = scene.offers("h1", "h3").decide();
-            assertThat(decision.step()).isEqualTo(new Step.Hold());
+        void aMemberNeededForQuorumStays() {
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").silent("h3", State.DEAD);
+            var decision = builder.offers("h1", "h3").decide();
+            assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
             assertThat(decision.why()).startsWith("h2 volunteers no more, but the guard refuses");
         }
 
         @Test
         void aMemberThatNobodyNominatedIsLeftAlone() {
-            var scene = new Scene().size(3).members("h1", "h2").offers("h1", "h2");
-            scene.seat("h3", Seat.Kind.FOLLOWER, State.ALIVE);
-            assertThat(scene.step()).isEqualTo("nothing");
+            var builder = new ReconcileFixture().size(3).members("h1", "h2").offers("h1", "h2");
+            builder.member("h3", ObservedMember.Role.FOLLOWER, State.ALIVE);
+            assertThat(builder.step()).isEqualTo("nothing");
         }
     }
 
     @Nested
     class Shrinking {
-        private Scene five() {
-            return new Scene()
+        private ReconcileFixture five() {
+            return new ReconcileFixture()
                     .size(3)
                     .members("h1", "h2", "h3", "h4", "h5")
                     .offers("h1", "h2", "h3", "h4", "h5");
         }
 
         @Test
-        void oneGoesWhoIsNotTheLeader() {
+        void aFollowerIsRemoved() {
             assertThat(five().step()).isEqualTo("un-nominate h5");
             assertThat(five().decide().why()).isEqualTo("5 members, 3 wanted; h5 goes");
         }
 
         @Test
         void theLeaderIsNeverAmongThem() {
-            var scene = new Scene().size(1).members("h5", "h2").offers("h2", "h5");
-            assertThat(scene.step()).isEqualTo("un-nominate h2");
+            var builder = new ReconcileFixture().size(1).members("h5", "h2").offers("h2", "h5");
+            assertThat(builder.step()).isEqualTo("un-nominate h2");
         }
 
         @Test
         void itWaitsUntilTheLastChangeHasSettled() {
-            var decision = five().calm(Duration.ofSeconds(4)).decide();
-            assertThat(decision.step()).isEqualTo(new Step.Hold());
+            var decision = five().stableFor(Duration.ofSeconds(4)).decide();
+            assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
             assertThat(decision.why()).endsWith("waiting until nothing has changed for 10 s");
         }
 
         @Test
-        void nobodyAliveGoesWhileAnotherIsDown() {
-            var scene = new Scene().size(3).members("h1", "h2", "h3").silent("h4", State.DEAD);
-            scene.offers("h1", "h2", "h3", "h4");
-            assertThat(scene.decide().why()).contains("while another is down");
+        void noHealthyMemberIsRemovedWhileAnotherIsDown() {
+            var builder = new ReconcileFixture().size(3).members("h1", "h2", "h3").silent("h4", State.DEAD);
+            builder.offers("h1", "h2", "h3", "h4");
+            assertThat(builder.decide().why()).contains("while another is down");
         }
 
         @Test
-        void neverBelowTheLeastNumber() {
-            var pace =
-                    new Pace(
-                            Chooser.OLDEST,
+        void itNeverShrinksBelowTheMinimum() {
+            var policy =
+                    new ReconcilePolicy(
+                            MemberChooser.OLDEST,
                             3,
                             Duration.ZERO,
                             Duration.ZERO,
                             Duration.ofSeconds(30),
                             Duration.ofSeconds(10));
-            var scene = new Scene().size(1).members("h1", "h2", "h3").offers("h1", "h2", "h3");
-            assertThat(scene.pace(pace).decide().why()).isEqualTo("no fewer members are allowed");
+            var builder = new ReconcileFixture().size(1).members("h1", "h2", "h3").offers("h1", "h2", "h3");
+            assertThat(builder.policy(policy).decide().why()).isEqualTo("no fewer members are allowed");
         }
     }
 
     @Test
     void whilePausedNothingIsDone() {
-        var scene = new Scene().size(3).members("h1").offers("h1", "h2");
-        var decision = scene.key(AutoKeys.PAUSED, "workshop break").decide();
-        assertThat(decision.step()).isEqualTo(new Step.Hold());
+        var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2");
+        var decision = builder.key(AutoKeys.PAUSED, "workshop break").decide();
+        assertThat(decision.step()).isEqualTo(new ReconcileStep.Hold());
         assertThat(decision.why()).isEqualTo("paused: workshop break");
     }
 
@@ -259,26 +259,26 @@ class ReconcilerTest {
  */
     @Test
     void withoutASizeNothingIsDone() {
-        assertThat(new Scene().members("h1").offers("h1", "h2").decide().why())
+        assertThat(new ReconcileFixture().members("h1").offers("h1", "h2").decide().why())
                 .isEqualTo("nobody has said yet how many members are wanted");
     }
 
     @Test
     void withoutAQuorumNothingIsDone() {
-        var scene = new Scene().size(3).members("h1").silent("h2", State.DEAD).offers("h1", "h3");
-        assertThat(scene.decide().why()).contains("the quorum is lost");
+        var builder = new ReconcileFixture().size(3).members("h1").silent("h2", State.DEAD).offers("h1", "h3");
+        assertThat(builder.decide().why()).contains("the quorum is lost");
     }
 
     @Test
     void aSizeThatWasAskedForIsNotedFirst() {
-        var scene = new Scene().size(3).key(AutoKeys.SIZE_2016, "5").members("h1").offers("h1");
-        assertThat(scene.step()).isEqualTo("size 5");
+        var builder = new ReconcileFixture().size(3).key(AutoKeys.SIZE_2016, "5").members("h1").offers("h1");
+        assertThat(builder.step()).isEqualTo("size 5");
     }
 
     @Test
     void aNominationWithoutAMemberIsForgotten() {
-        var scene = new Scene().size(1).members("h1").offers("h1", "h2").nominated("h2");
-        assertThat(scene.step()).isEqualTo("forget h2");
+        var builder = new ReconcileFixture().size(1).members("h1").offers("h1", "h2").nominated("h2");
+        assertThat(builder.step()).isEqualTo("forget h2");
     }
 
     /**
@@ -286,7 +286,7 @@ class ReconcilerTest {
  */
     @Test
     void aNominationThatIsStillStartingIsCarriedThrough() {
-        var scene = new Scene().size(3).members("h1").offers("h1", "h2").nominated("h2");
-        assertThat(scene.key(AutoKeys.START + "h2", "4").step()).isEqualTo("nominate h2");
+        var builder = new ReconcileFixture().size(3).members("h1").offers("h1", "h2").nominated("h2");
+        assertThat(builder.key(AutoKeys.START + "h2", "4").step()).isEqualTo("nominate h2");
     }
 }

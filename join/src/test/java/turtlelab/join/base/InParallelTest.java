@@ -16,22 +16,22 @@ class InParallelTest {
     }
 
     @Test
-    void allItemsAreAtWorkAtTheSameTime() throws InterruptedException {
-        var meeting = new CyclicBarrier(3);
-        InParallel.forEach(List.of(1, 2, 3), _ -> meet(meeting));
-        assertThat(meeting.isBroken()).isFalse();
+    void allItemsRunConcurrently() throws InterruptedException {
+        var barrier = new CyclicBarrier(3);
+        InParallel.forEach(List.of(1, 2, 3), _ -> await(barrier));
+        assertThat(barrier.isBroken()).isFalse();
     }
 
-    private static void meet(CyclicBarrier meeting) {
+    private static void await(CyclicBarrier barrier) {
         try {
-            meeting.await(10, TimeUnit.SECONDS);
+            barrier.await(10, TimeUnit.SECONDS);
         } catch (Exception e) {
             throw new AssertionError(e);
         }
     }
 
     @Test
-    void everyFailureIsTold() {
+    void everyFailureIsReported() {
         assertThatThrownBy(() -> InParallel.forEach(List.of("a", "b", "ok"), this::failUnlessOk))
                 .isInstanceOf(IllegalStateException.class)
                 .hasMessage("a")

@@ -17,7 +17,7 @@ class SpellingTest {
     }
 
     @Test
-    void anotherWordLeadsNowhere() {
+    void anUnrelatedWordHasNoSuggestion() {
         assertThat(Spelling.nearest("colour", KNOWN)).isEmpty();
         assertThat(Spelling.nearest("", KNOWN)).isEmpty();
         assertThat(Spelling.nearest("ip", KNOWN)).isEmpty();

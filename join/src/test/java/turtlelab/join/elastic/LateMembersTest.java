@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import turtlelab.join.base.HandClock;
+import turtlelab.join.base.RecordingClock;
 
 /**
  * Tests that members which cannot respond to a joining node yet are not treated as dead.
@@ -21,18 +21,18 @@ class LateMembersTest {
     private static final AtomicInteger NETS = new AtomicInteger(100);
 
     private final int net = NETS.getAndIncrement();
-    private final FakeSource source = new FakeSource();
-    private final HandClock clock = new HandClock();
-    private FakeCluster cluster = new FakeCluster(net, 0);
+    private final FakeMemberSource source = new FakeMemberSource();
+    private final RecordingClock clock = new RecordingClock();
+    private FakeHttpCluster cluster = new FakeHttpCluster(net, 0);
     private Duration probe = Duration.ofSeconds(2);
 
     @AfterEach
-    void end() {
+    void tearDown() {
         cluster.close();
     }
 
-    private void founded(int size) {
-        cluster = new FakeCluster(net, size);
+    private void bootstrap(int size) {
+        cluster = new FakeHttpCluster(net, size);
         for (int i = 1; i <= size; i++) {
             source.with(cluster.peer(i));
         }
@@ -42,11 +42,11 @@ class LateMembersTest {
         var own = List.of(cluster.peer(number));
         var request =
                 new JoinRequest(
-                        new JoinRequest.Own("n" + number, own, true, Optional.empty()),
-                        new JoinRequest.Manner(Strategy.ADD, true, false),
+                        new JoinRequest.LocalNode("n" + number, own, true, Optional.empty()),
+                        new JoinRequest.Options(JoinStrategy.ADD, true, false),
                         new JoinRequest.Limits(
                                 JoinRequest.ANY_SIZE, 2379, Duration.ofSeconds(30), probe));
-        return new Joiner(source, request, clock, new Journal()).run();
+        return new Joiner(source, request, clock, new JoinJournal()).run();
     }
 
     /**
@@ -66,8 +66,8 @@ class LateMembersTest {
  * With a free slot at the discovery service, a second cluster would be bootstrapped.
  */
     @Test
-    void aClusterThatAnswersLateIsNotFoundedAnew() throws InterruptedException {
-        founded(3);
+    void aSlowClusterIsNotBootstrappedAgain() throws InterruptedException {
+        bootstrap(3);
         source.listed.removeLast();
         late();
         assertThat(join(4)).isInstanceOf(JoinResult.Join.class);
@@ -75,27 +75,27 @@ class LateMembersTest {
 
     @Test
     void aClusterThatAnswersLateIsNotDown() throws InterruptedException {
-        founded(3);
+        bootstrap(3);
         late();
         assertThat(join(4)).isInstanceOf(JoinResult.Join.class);
     }
 
     @Test
-    void whoListensAndNeverAnswersIsAskedForEightSeconds() throws InterruptedException {
-        founded(3);
+    void anUnresponsiveMemberIsProbedForEightSeconds() throws InterruptedException {
+        bootstrap(3);
         source.listed.removeLast();
         silent();
-        assertThat(join(4)).isInstanceOf(JoinResult.Found.class);
+        assertThat(join(4)).isInstanceOf(JoinResult.Bootstrap.class);
         assertThat(Duration.ofNanos(clock.nanos()))
                 .isBetween(Duration.ofSeconds(8), Duration.ofSeconds(9));
     }
 
     @Test
-    void nobodyWaitsForAMemberWhosePortIsClosed() throws InterruptedException {
-        founded(3);
+    void aMemberWithAClosedPortIsNotAwaited() throws InterruptedException {
+        bootstrap(3);
         source.listed.removeLast();
         cluster.close();
-        assertThat(join(4)).isInstanceOf(JoinResult.Found.class);
+        assertThat(join(4)).isInstanceOf(JoinResult.Bootstrap.class);
         assertThat(clock.pauses).isEmpty();
     }
 
@@ -103,11 +103,11 @@ class LateMembersTest {
  * While etcd waits for discovery, it listens but does not respond.
  */
     @Test
-    void theSecondFounderDoesNotWaitForTheFirst() throws InterruptedException {
-        founded(1);
+    void theSecondInitialMemberDoesNotWaitForTheFirst() throws InterruptedException {
+        bootstrap(1);
         source.size = OptionalInt.of(3);
         silent();
-        assertThat(join(2)).isInstanceOf(JoinResult.Found.class);
+        assertThat(join(2)).isInstanceOf(JoinResult.Bootstrap.class);
         assertThat(clock.pauses).isEmpty();
     }
 
@@ -115,8 +115,8 @@ class LateMembersTest {
  * Members of a discovery token start together, so any response means that the cluster exists.
  */
     @Test
-    void aClusterThatElectsIsNotFoundedAnewAtTheDiscoveryService() throws InterruptedException {
-        founded(3);
+    void aClusterInAnElectionIsNotBootstrappedAgain() throws InterruptedException {
+        bootstrap(3);
         source.listed.removeLast();
         cluster.leaderless = () -> true;
         assertThat(join(4))
@@ -127,7 +127,7 @@ class LateMembersTest {
     }
 
     @Test
-    void aClusterThatHasJustStartedIsNotFoundedAnew() throws InterruptedException {
+    void aClusterThatHasJustStartedIsNotBootstrappedAgain() throws InterruptedException {
         cluster.start(1, 4001);
         cluster.start(2, 4001);
         source.with(cluster.peer(1)).with(cluster.peer(2));
@@ -139,18 +139,18 @@ class LateMembersTest {
  * DNS lists members before they start: the first may be waiting for this node's vote.
  */
     @Test
-    void foundersInDnsDoNotWaitForALeader() throws InterruptedException {
-        founded(1);
+    void initialMembersInDnsDoNotWaitForALeader() throws InterruptedException {
+        bootstrap(1);
         source.size = OptionalInt.empty();
         cluster.leaderless = () -> true;
         cluster.starting = () -> true;
-        assertThat(join(2)).isInstanceOf(JoinResult.Found.class);
+        assertThat(join(2)).isInstanceOf(JoinResult.Bootstrap.class);
         assertThat(clock.pauses).isEmpty();
     }
 
     @Test
     void aClusterInDnsThatElectsAnewIsJoined() throws InterruptedException {
-        founded(3);
+        bootstrap(3);
         source.size = OptionalInt.empty();
         cluster.leaderless = () -> clock.nanos() < Duration.ofSeconds(3).toNanos();
         assertThat(join(4)).isInstanceOf(JoinResult.Join.class);
@@ -158,10 +158,10 @@ class LateMembersTest {
 
     /** The others have run without it, and may need its vote now. */
     @Test
-    void aLateFounderInDnsStartsWhenNoLeaderComes() throws InterruptedException {
-        founded(1);
+    void aLateInitialMemberInDnsStartsIfNoLeaderIsElected() throws InterruptedException {
+        bootstrap(1);
         source.size = OptionalInt.empty();
         cluster.leaderless = () -> true;
-        assertThat(join(2)).isInstanceOf(JoinResult.Found.class);
+        assertThat(join(2)).isInstanceOf(JoinResult.Bootstrap.class);
     }
 }

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import turtlelab.join.base.HandClock;
-import turtlelab.join.elastic.FakeCluster.Loss;
+import turtlelab.join.base.RecordingClock;
+import turtlelab.join.elastic.FakeHttpCluster.Loss;
 
 /**
  * Tests of replacing a dead leader while members still forward calls to it.
  */
 class LostCallsTest {
-    private final FakeSource source = new FakeSource();
-    private final HandClock clock = new HandClock();
-    private final FakeCluster cluster = new FakeCluster(19, 3);
+    private final FakeMemberSource source = new FakeMemberSource();
+    private final RecordingClock clock = new RecordingClock();
+    private final FakeHttpCluster cluster = new FakeHttpCluster(19, 3);
 
     @BeforeEach
     void theFirstHasDied() {
@@ -30,20 +30,20 @@ class LostCallsTest {
     }
 
     @AfterEach
-    void end() {
+    void tearDown() {
         cluster.close();
     }
 
     @ParameterizedTest
     @EnumSource
-    void theLockIsAskedForAgain(Loss loss) throws InterruptedException {
+    void theLockRequestIsRetried(Loss loss) throws InterruptedException {
         cluster.loses("/v3/kv/txn", loss, 2);
         isReplacedOnce();
     }
 
     @ParameterizedTest
     @EnumSource
-    void theFormerSelfIsRemovedOnce(Loss loss) throws InterruptedException {
+    void theStaleEntryIsRemovedOnce(Loss loss) throws InterruptedException {
         cluster.loses("/v3/cluster/member/remove", loss, 1);
         isReplacedOnce();
     }
@@ -57,15 +57,15 @@ class LostCallsTest {
 
     @ParameterizedTest
     @EnumSource
-    void aMoveIsToldAgain(Loss loss) throws InterruptedException {
+    void aPeerUrlUpdateIsRetried(Loss loss) throws InterruptedException {
         cluster.loses("/v3/cluster/member/update", loss, 1);
-        var own = new JoinRequest.Own("n1", List.of(cluster.peer(9)), false, Optional.of(1L));
-        assertThat(join(own)).isInstanceOf(JoinResult.Join.class);
+        var localNode = new JoinRequest.LocalNode("n1", List.of(cluster.peer(9)), false, Optional.of(1L));
+        assertThat(join(localNode)).isInstanceOf(JoinResult.Join.class);
         assertThat(cluster.named("n1").peerUrls()).containsExactly(cluster.peer(9));
     }
 
     @Test
-    void aClusterThatAnswersNoChangeIsGivenUpAfterTwelveSeconds() throws InterruptedException {
+    void retriesStopAfterTwelveSeconds() throws InterruptedException {
         cluster.loses("/v3/cluster/member/remove", Loss.REQUEST, 1000);
         assertThat(join(wiped()))
                 .isInstanceOfSatisfying(
@@ -84,13 +84,13 @@ class LostCallsTest {
         assertThat(source.notes).containsExactly("forget 1", "note n1=" + cluster.peer(1));
     }
 
-    private JoinRequest.Own wiped() {
-        return new JoinRequest.Own("n1", List.of(cluster.peer(1)), true, Optional.empty());
+    private JoinRequest.LocalNode wiped() {
+        return new JoinRequest.LocalNode("n1", List.of(cluster.peer(1)), true, Optional.empty());
     }
 
-    private JoinResult join(JoinRequest.Own own) throws InterruptedException {
-        var manner = new JoinRequest.Manner(Strategy.REPLACE, true, false);
+    private JoinResult join(JoinRequest.LocalNode localNode) throws InterruptedException {
+        var options = new JoinRequest.Options(JoinStrategy.REPLACE, true, false);
         var limits = new JoinRequest.Limits(3, 2379, Duration.ofSeconds(30), Duration.ofSeconds(2));
-        return new Joiner(source, new JoinRequest(own, manner, limits), clock, new Journal()).run();
+        return new Joiner(source, new JoinRequest(localNode, options, limits), clock, new JoinJournal()).run();
     }
 }

@@ -5,10 +5,10 @@ import java.util.List;
 /**
  * The allowed dependencies between the packages of this module.
  */
-class ArchitectureTest implements TopDown {
+class ArchitectureTest implements LayeringRules {
 
-    private static final Layers LAYERS =
-            Layers.of(
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     "turtlelab.join.",
                     List.of("auto", "elastic", "keys"),
                     List.of("cluster", "registry", "srv"),
@@ -18,7 +18,7 @@ class ArchitectureTest implements TopDown {
                     List.of("text"));
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 }

@@ -12,10 +12,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.HandClock;
+import turtlelab.join.base.RecordingClock;
 
 class LabClockTest {
-    private final HandClock machine = new HandClock();
+    private final RecordingClock machine = new RecordingClock();
     private Path file;
     private LabClock warden;
     private LabClock node;
@@ -27,29 +27,29 @@ class LabClockTest {
         node = LabClock.open(file, machine);
     }
 
-    private long labMillisIn(Duration ofMachine) {
+    private long labMillisIn(Duration hostTime) {
         long before = node.nanos();
-        machine.pause(ofMachine);
+        machine.pause(hostTime);
         return Duration.ofNanos(node.nanos() - before).toMillis();
     }
 
     @Test
-    void timeRunsAtEachPaceAndNeverJumpsBetweenThem() {
+    void timeRunsAtEachSpeedAndNeverJumpsBetweenThem() {
         assertThat(labMillisIn(Duration.ofSeconds(1))).isEqualTo(1000);
-        for (var pace : List.of(Pace.TENTH, Pace.HAND, Pace.HUNDREDTH, Pace.FULL)) {
+        for (var clockSpeed : List.of(ClockSpeed.TENTH, ClockSpeed.HAND, ClockSpeed.HUNDREDTH, ClockSpeed.FULL)) {
             long before = node.nanos();
-            warden.set(pace, Duration.ZERO);
+            warden.set(clockSpeed, Duration.ZERO);
             assertThat(node.nanos()).isEqualTo(before);
-            assertThat(node.pace()).isEqualTo(pace).isEqualTo(LabClock.paceIn(file, machine));
+            assertThat(node.speed()).isEqualTo(clockSpeed).isEqualTo(LabClock.speedIn(file, machine));
             assertThat(labMillisIn(Duration.ofSeconds(1)))
-                    .isEqualTo(Math.round(1000 * pace.rate()));
+                    .isEqualTo(Math.round(1000 * clockSpeed.rate()));
         }
     }
 
     @Test
     void aNodeThatWasPausedOrStartsLaterHasTheTimeOfTheOthers() throws IOException {
-        for (var pace : List.of(Pace.TENTH, Pace.FULL, Pace.HUNDREDTH, Pace.HAND)) {
-            warden.set(pace, Duration.ZERO);
+        for (var clockSpeed : List.of(ClockSpeed.TENTH, ClockSpeed.FULL, ClockSpeed.HUNDREDTH, ClockSpeed.HAND)) {
+            warden.set(clockSpeed, Duration.ZERO);
             machine.pause(Duration.ofSeconds(1));
         }
         assertThat(node.nanos())
@@ -58,29 +58,29 @@ class LabClockTest {
     }
 
     @Test
-    void aLeapEndsByItself() {
-        warden.set(Pace.HAND, Duration.ofMillis(70));
-        assertThat(node.isLeaping()).isTrue();
+    void aFastForwardEndsByItself() {
+        warden.set(ClockSpeed.HAND, Duration.ofMillis(70));
+        assertThat(node.isFastForwarding()).isTrue();
         assertThat(labMillisIn(Duration.ofSeconds(5))).isEqualTo(70);
-        assertThat(node.isLeaping()).isFalse();
+        assertThat(node.isFastForwarding()).isFalse();
     }
 
     @Test
-    void aClockThatStandsForTenMinutesRunsAgain() {
-        warden.set(Pace.HAND, Duration.ZERO);
+    void aClockPausedForTenMinutesResumes() {
+        warden.set(ClockSpeed.HAND, Duration.ZERO);
         assertThat(labMillisIn(Duration.ofMinutes(10).minusSeconds(1))).isZero();
-        assertThat(node.pace()).isEqualTo(Pace.HAND);
+        assertThat(node.speed()).isEqualTo(ClockSpeed.HAND);
         assertThat(labMillisIn(Duration.ofSeconds(3))).isEqualTo(2000);
-        assertThat(node.pace()).isEqualTo(Pace.FULL).isEqualTo(LabClock.paceIn(file, machine));
+        assertThat(node.speed()).isEqualTo(ClockSpeed.FULL).isEqualTo(LabClock.speedIn(file, machine));
     }
 
     @Test
     void withoutAFileTimeRunsAtFullSpeed() {
-        assertThat(LabClock.paceIn(file.resolveSibling("none"), machine)).isEqualTo(Pace.FULL);
+        assertThat(LabClock.speedIn(file.resolveSibling("none"), machine)).isEqualTo(ClockSpeed.FULL);
     }
 
     @Test
-    void timeDoesNotGoBackWhenItsWriterIsHeldUpAfterHisLookAtTheClock() throws IOException {
+    void timeIsMonotonicIfTheWriterStallsAfterReadingTheClock() throws IOException {
         var readings = new ArrayList<Long>();
         var heldUp =
                 new Clock() {
@@ -97,21 +97,21 @@ class LabClockTest {
                         machine.pause(length);
                     }
                 };
-        LabClock.open(file, heldUp).set(Pace.HAND, Duration.ZERO);
+        LabClock.open(file, heldUp).set(ClockSpeed.HAND, Duration.ZERO);
         readings.add(node.nanos());
         readings.add(warden.nanos());
         assertThat(readings).hasSizeGreaterThan(2).isSorted();
     }
 
     @Test
-    void timeDoesNotGoBackWhileItsPaceChangesAllTheTime() throws IOException {
+    void timeIsMonotonicUnderConstantSpeedChanges() throws IOException {
         var setter = LabClock.open(file, Clock.SYSTEM);
         var reader = LabClock.open(file, Clock.SYSTEM);
         var changes =
                 CompletableFuture.runAsync(
                         () -> {
                             for (int i = 0; i < 100_000; i++) {
-                                setter.set(i % 2 == 0 ? Pace.HAND : Pace.FULL, Duration.ZERO);
+                                setter.set(i % 2 == 0 ? ClockSpeed.HAND : ClockSpeed.FULL, Duration.ZERO);
                             }
                         });
         long worst = 0;

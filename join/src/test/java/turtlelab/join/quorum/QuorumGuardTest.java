@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.quorum.Verdict.Allowed;
-import turtlelab.join.quorum.Verdict.Refused;
+import turtlelab.join.quorum.QuorumVerdict.Allowed;
+import turtlelab.join.quorum.QuorumVerdict.Refused;
 
 class QuorumGuardTest {
 
@@ -68,7 +68,7 @@ class QuorumGuardTest {
     }
 
     @Test
-    void onlyOneLearnerIsOnItsWay() {
+    void onlyOneLearnerMayBePending() {
         assertThat(QuorumGuard.addLearner(Voters.of(3, 0), 1).allowed()).isFalse();
         assertThat(QuorumGuard.addLearner(Voters.of(3, 1), 0).allowed()).isTrue();
     }
@@ -81,8 +81,8 @@ class QuorumGuardTest {
 
     @ParameterizedTest
     @CsvSource({"3,0,1,true", "3,1,1,false", "5,1,1,true", "5,2,1,false", "5,0,3,false"})
-    void itSaysWhatAKillDoes(int members, int down, int killed, boolean goesOn) {
-        assertThat(QuorumGuard.lose(Voters.of(members, down), killed).allowed()).isEqualTo(goesOn);
+    void itPredictsTheEffectOfAKill(int members, int down, int killed, boolean keepsQuorum) {
+        assertThat(QuorumGuard.lose(Voters.of(members, down), killed).allowed()).isEqualTo(keepsQuorum);
     }
 
     @ParameterizedTest
@@ -94,18 +94,18 @@ class QuorumGuardTest {
                 "3|1|1|bring a dead member back first",
                 "1|0|1|add members first: with three, one may fail",
             })
-    void itSaysWhatStopsAndWhatIsBetter(int members, int down, int killed, String better) {
+    void aRefusalNamesTheEffectAndAnAlternative(int members, int down, int killed, String better) {
         assertThat(QuorumGuard.lose(Voters.of(members, down), killed))
                 .isInstanceOfSatisfying(
                         Refused.class,
                         refused -> {
                             assertThat(refused.arithmetic()).endsWith(": writes would stop.");
-                            assertThat(refused.cure()).isEqualTo(better);
+                            assertThat(refused.fix()).isEqualTo(better);
                         });
     }
 
     @Test
-    void theArithmeticIsTold() {
+    void theArithmeticIsReported() {
         assertThat(QuorumGuard.addVoter(Voters.of(3, 1)).arithmetic())
                 .isEqualTo(
                         "3 voters need 2 for a quorum; 2 are healthy. With the newcomer 4 voters"
@@ -115,7 +115,7 @@ class QuorumGuardTest {
     }
 
     @Test
-    void moreHealthyThanMembersIsNonsense() {
+    void moreHealthyThanMembersIsRejected() {
         assertThatThrownBy(() -> new Voters(1, 0, 2)).isInstanceOf(IllegalArgumentException.class);
     }
 }

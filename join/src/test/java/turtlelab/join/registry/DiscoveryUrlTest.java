@@ -18,14 +18,14 @@ class DiscoveryUrlTest {
         "http://h/,invalid discovery url \"http://h/\"",
         "http:// h/t,invalid discovery url \"http:// h/t\""
     })
-    void whatIsNoneIsRefused(String text, String reason) {
+    void anInvalidUrlIsRefused(String text, String reason) {
         assertThatThrownBy(() -> DiscoveryUrl.parse(text))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(reason);
     }
 
     @Test
-    void slashesAtTheEndDoNotCount() {
+    void trailingSlashesAreIgnored() {
         assertThat(DiscoveryUrl.parse("http://h:1/t//").text()).isEqualTo("http://h:1/t");
     }
 }

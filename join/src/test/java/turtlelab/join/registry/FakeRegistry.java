@@ -11,20 +11,20 @@ import java.util.Optional;
 /**
  * An in-memory registry that can add entries during a wait, and can be unreachable.
  */
-final class FakeRegistry implements Registry {
-    final List<Entry> entries = new ArrayList<>();
-    final Deque<Entry> coming = new ArrayDeque<>();
+final class FakeRegistry implements DiscoveryRegistry {
+    final List<DiscoveryEntry> entries = new ArrayList<>();
+    final Deque<DiscoveryEntry> coming = new ArrayDeque<>();
     Optional<String> size = Optional.of("3");
     int failures;
     private long index = 10;
 
     FakeRegistry with(String id, String value) {
-        entries.add(new Entry(id, value, ++index));
+        entries.add(new DiscoveryEntry(id, value, ++index));
         return this;
     }
 
-    FakeRegistry coming(String id, String value) {
-        coming.add(new Entry(id, value, 0));
+    FakeRegistry addedLater(String id, String value) {
+        coming.add(new DiscoveryEntry(id, value, 0));
         return this;
     }
 
@@ -42,9 +42,9 @@ final class FakeRegistry implements Registry {
     }
 
     @Override
-    public Listing list() throws IOException {
+    public DiscoveryListing list() throws IOException {
         fail();
-        return new Listing(entries, index);
+        return new DiscoveryListing(entries, index);
     }
 
     @Override
@@ -69,7 +69,7 @@ final class FakeRegistry implements Registry {
     }
 
     @Override
-    public void await(long behind, Duration limit) {
+    public void await(long afterIndex, Duration limit) {
         var next = coming.poll();
         if (next != null) {
             with(next.id(), next.value());

@@ -28,7 +28,7 @@ class PtrRecordsTest {
         try (var server = new DatagramSocket(0, loopback)) {
             server.setSoTimeout((int) TIMEOUT.toMillis());
             var dns =
-                    DnsJava.at(
+                    DnsJavaResolver.at(
                             new InetSocketAddress(loopback, server.getLocalPort()),
                             Optional.empty(),
                             TIMEOUT);

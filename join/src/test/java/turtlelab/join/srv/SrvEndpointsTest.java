@@ -22,7 +22,7 @@ class SrvEndpointsTest {
     private final SrvEndpoints endpoints = new SrvEndpoints(new FakeDns(), new SplittableRandom(7));
 
     @Test
-    void secureUrlsComeFirst() throws DnsFailure {
+    void secureUrlsComeFirst() throws DnsLookupException {
         zone.put("etcd-client", List.of(target(0, 0, "plain")));
         zone.put("etcd-client-ssl", List.of(target(0, 0, "secure")));
         assertThat(endpoints.find("lab.test", "", true))
@@ -31,15 +31,15 @@ class SrvEndpointsTest {
     }
 
     @Test
-    void aNameOfTheClusterIsPartOfTheService() throws DnsFailure {
+    void aNameOfTheClusterIsPartOfTheService() throws DnsLookupException {
         zone.put("etcd-client-blue", List.of(target(0, 0, "b")));
         assertThat(endpoints.find("lab.test", "blue", true)).containsExactly("http://b:2379");
     }
 
     @Test
-    void withoutAnyBothReasonsAreTold() {
+    void withoutRecordsBothErrorsAreReported() {
         assertThatThrownBy(() -> endpoints.find("lab.test", "", true))
-                .isInstanceOf(DnsFailure.class)
+                .isInstanceOf(DnsLookupException.class)
                 .hasMessage("no _etcd-client-ssl; no _etcd-client");
     }
 
@@ -66,7 +66,7 @@ class SrvEndpointsTest {
     }
 
     @Test
-    void everybodyIsThereOnce() {
+    void everyTargetAppearsOnce() {
         var targets = IntStream.range(0, 50).mapToObj(i -> target(i % 3, i % 5, "n" + i)).toList();
         assertThat(endpoints.ordered(targets)).containsExactlyInAnyOrderElementsOf(targets);
     }
@@ -85,10 +85,10 @@ class SrvEndpointsTest {
 
     private final class FakeDns implements Dns {
         @Override
-        public List<SrvTarget> targets(String service, String domain) throws DnsFailure {
+        public List<SrvTarget> targets(String service, String domain) throws DnsLookupException {
             var found = zone.get(service);
             if (found == null) {
-                throw new DnsFailure("no _" + service, true);
+                throw new DnsLookupException("no _" + service, true);
             }
             return found;
         }
@@ -99,7 +99,7 @@ class SrvEndpointsTest {
         }
 
         @Override
-        public Optional<Duration> missRemembered(String domain) {
+        public Optional<Duration> negativeTtl(String domain) {
             return Optional.empty();
         }
     }

@@ -10,7 +10,7 @@ import turtlelab.join.base.Json;
 class PrintableTest {
     @ParameterizedTest
     @ValueSource(ints = {0x1b, 0x0a, 0x9b, 0x202e, 0x2028, 0xd800})
-    void whatATerminalWouldObeyBecomesAQuestionMark(int point) {
+    void aControlCharacterBecomesAQuestionMark(int point) {
         assertThat(Printable.line("a" + Character.toString(point) + "b")).isEqualTo("a?b");
     }
 

@@ -10,7 +10,7 @@ class CryptoProviderTest {
     @Test
     void ellipticCurveKeysAndSignaturesUseTheJdksProvider() throws Exception {
         var signature = Signature.getInstance("SHA256withECDSA");
-        signature.initSign(Mint.newKeys().getPrivate());
+        signature.initSign(CertificateIssuer.newKeys().getPrivate());
         assertThat(signature.getProvider().getName()).isEqualTo("SunEC");
         assertThat(KeyPairGenerator.getInstance("EC").getProvider().getName()).isEqualTo("SunEC");
     }

@@ -66,14 +66,14 @@ class ServerHandshakeTest {
 
     private Tls tls() throws Exception {
         var end = Instant.now().plus(Duration.ofDays(1));
-        var ca = Mint.authority(new Mint.Order("test", "ca", List.of(), end));
+        var ca = CertificateIssuer.createCa(new CertificateIssuer.Request("test", "ca", List.of(), end));
         var file = folder.resolve("ca.pem");
         ca.write(file, folder.resolve("ca.key"));
-        var order = new Mint.Order("test", "", List.of("127.0.0.1", "pond_1", "*.pond.test"), end);
+        var order = new CertificateIssuer.Request("test", "", List.of("127.0.0.1", "pond_1", "*.pond.test"), end);
         var leaf =
-                new Mint(ca)
+                new CertificateIssuer(ca)
                         .issue(order, KeyPairGenerator.getInstance("Ed25519").generateKeyPair());
         return new Tls(
-                Optional.of(leaf), new Trust(Optional.of(file), false, Trust.Objection.NONE));
+                Optional.of(leaf), new CaTrustManager(Optional.of(file), false, CaTrustManager.ChainPolicy.NONE));
     }
 }

@@ -9,12 +9,12 @@ public interface History {
     /**
  * Passes the selected lines to the reader in order, with their 1-based numbers.
  */
-    void read(Wanted wanted, ObjIntConsumer<Line> reader) throws IOException;
+    void read(LineFilter filter, ObjIntConsumer<HistoryLine> reader) throws IOException;
 
     /**
  * A filter that selects lines before they are parsed.
  */
-    interface Wanted {
-        boolean is(int number, boolean isOperation);
+    interface LineFilter {
+        boolean accepts(int number, boolean isOperation);
     }
 }

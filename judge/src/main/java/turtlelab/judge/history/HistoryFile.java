@@ -14,55 +14,55 @@ import java.util.function.ObjIntConsumer;
  */
 public record HistoryFile(Path file) implements History {
 
-    private static final int LONGEST_LINE = 16 << 20;
-    private static final byte[] MARK = "\uFEFF".getBytes(UTF_8);
+    private static final int MAX_LINE_BYTES = 16 << 20;
+    private static final byte[] BOM = "\uFEFF".getBytes(UTF_8);
     private static final byte[] BEGIN =
-            "{\"is\":\"begin\",\"format\":%d,".formatted(Line.Begin.FORMAT).getBytes(UTF_8);
+            "{\"is\":\"begin\",\"format\":%d,".formatted(HistoryLine.Begin.FORMAT).getBytes(UTF_8);
     private static final byte[] OPERATION = "{\"is\":\"op\"".getBytes(UTF_8);
     private static final byte[] END = "{\"is\":\"end\"".getBytes(UTF_8);
 
     /**
  * Thrown if the file differs from what was recorded; the message names the line.
  */
-    public static final class Damaged extends IOException {
+    public static final class CorruptException extends IOException {
         private static final long serialVersionUID = 1;
 
-        Damaged(Path file, int line, String what) {
-            super("%s:%d: %s".formatted(file, line, what));
+        CorruptException(Path file, int line, String message) {
+            super("%s:%d: %s".formatted(file, line, message));
         }
     }
 
     @Override
-    public void read(Wanted wanted, ObjIntConsumer<Line> reader) throws IOException {
+    public void read(LineFilter filter, ObjIntConsumer<HistoryLine> reader) throws IOException {
         try (var in = Files.newInputStream(file)) {
-            new Pass(wanted, reader).over(in);
+            new Scan(filter, reader).readAll(in);
         }
     }
 
-    private final class Pass {
-        private final Wanted wanted;
-        private final Parsing parsing;
-        private final Seal seal = new Seal();
-        private final byte[] text = new byte[LONGEST_LINE];
+    private final class Scan {
+        private final LineFilter filter;
+        private final HistoryParser parser;
+        private final RunningChecksum checksum = new RunningChecksum();
+        private final byte[] text = new byte[MAX_LINE_BYTES];
         private int number;
         private boolean ended;
 
-        Pass(Wanted wanted, ObjIntConsumer<Line> reader) {
-            this.wanted = wanted;
-            this.parsing = new Parsing(file, reader);
+        Scan(LineFilter filter, ObjIntConsumer<HistoryLine> reader) {
+            this.filter = filter;
+            this.parser = new HistoryParser(file, reader);
         }
 
-        void over(InputStream in) throws IOException {
+        void readAll(InputStream in) throws IOException {
             int rest = 0;
             for (int read; (read = in.readNBytes(text, rest, text.length - rest)) > 0; ) {
-                rest = takeLines(rest + read);
+                rest = processLines(rest + read);
             }
             if (rest > 0) {
-                take(0, rest);
+                processLine(0, rest);
             }
-            parsing.finish();
+            parser.finish();
             if (!ended) {
-                throw new Damaged(
+                throw new CorruptException(
                         file,
                         number + 1,
                         "the history is truncated here; only a complete one can be checked");
@@ -72,11 +72,11 @@ public record HistoryFile(Path file) implements History {
         /**
  * Moves the incomplete last line to the start of the buffer, and returns its length.
  */
-        private int takeLines(int length) throws IOException {
-            int from = number == 0 && has(0, length, MARK) ? MARK.length : 0;
+        private int processLines(int length) throws IOException {
+            int from = number == 0 && startsWith(0, length, BOM) ? BOM.length : 0;
             for (int i = from; i < length; i++) {
                 if (text[i] == '\n') {
-                    take(from, i > from && text[i - 1] == '\r' ? i - 1 : i);
+                    processLine(from, i > from && text[i - 1] == '\r' ? i - 1 : i);
                     from = i + 1;
                 }
             }
@@ -84,27 +84,27 @@ public record HistoryFile(Path file) implements History {
             return length - from;
         }
 
-        private void take(int from, int to) throws IOException {
-            if (++number == 1 && !has(from, to, BEGIN)) {
-                throw new Damaged(
+        private void processLine(int from, int to) throws IOException {
+            if (++number == 1 && !startsWith(from, to, BEGIN)) {
+                throw new CorruptException(
                         file, 1, "not a history recorded by this version of `labctl check`");
             }
             if (from == to) {
                 return;
             }
-            if (!seal.holds(text, from, to)) {
-                throw new Damaged(
+            if (!checksum.verify(text, from, to)) {
+                throw new CorruptException(
                         file,
                         number,
                         "this line was changed or truncated, or one is missing before it; check the file as it was recorded");
             }
-            ended = has(from, to, END);
-            if (wanted.is(number, has(from, to, OPERATION))) {
-                parsing.add(number, text, from, to);
+            ended = startsWith(from, to, END);
+            if (filter.accepts(number, startsWith(from, to, OPERATION))) {
+                parser.add(number, text, from, to);
             }
         }
 
-        private boolean has(int from, int to, byte[] start) {
+        private boolean startsWith(int from, int to, byte[] start) {
             return to - from >= start.length
                     && Arrays.equals(text, from, from + start.length, start, 0, start.length);
         }

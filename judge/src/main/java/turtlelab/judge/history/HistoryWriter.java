@@ -12,10 +12,10 @@ import java.util.function.Consumer;
 /**
  * A writer of a new history file. Thread-safe.
  */
-public final class HistoryWriter implements Consumer<Line>, AutoCloseable {
+public final class HistoryWriter implements Consumer<HistoryLine>, AutoCloseable {
 
     private final OutputStream out;
-    private final Seal seal = new Seal();
+    private final RunningChecksum checksum = new RunningChecksum();
 
     /**
  * Never overwrites a file.
@@ -28,9 +28,9 @@ public final class HistoryWriter implements Consumer<Line>, AutoCloseable {
     }
 
     @Override
-    public void accept(Line line) {
+    public void accept(HistoryLine line) {
         try {
-            append(LineJson.WRITER.writeValueAsBytes(line));
+            append(HistoryJson.WRITER.writeValueAsBytes(line));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -38,7 +38,7 @@ public final class HistoryWriter implements Consumer<Line>, AutoCloseable {
 
     private synchronized void append(byte[] json) throws IOException {
         out.write(json, 0, json.length - 1);
-        out.write(seal.of(json));
+        out.write(checksum.suffixFor(json));
         out.write('\n');
     }
 

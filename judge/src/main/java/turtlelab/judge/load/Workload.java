@@ -34,7 +34,7 @@ public enum Workload {
     /**
  * The workloads that are not meant to show permitted anomalies.
  */
-    public static Set<Workload> usual() {
+    public static Set<Workload> defaults() {
         return EnumSet.range(KEYS, LOCKS);
     }
 

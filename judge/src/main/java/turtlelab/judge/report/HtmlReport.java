@@ -5,23 +5,23 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.Locale;
 import java.util.Objects;
-import turtlelab.judge.verdict.Course;
-import turtlelab.judge.verdict.Exhibit;
-import turtlelab.judge.verdict.Verdict;
+import turtlelab.judge.verdict.RunTimeline;
+import turtlelab.judge.verdict.Counterexample;
+import turtlelab.judge.verdict.CheckVerdict;
 
 /**
  * A report as one self-contained HTML page without scripts.
  */
 public final class HtmlReport {
 
-    private final Verdict verdict;
+    private final CheckVerdict verdict;
     private final StringBuilder page = new StringBuilder();
 
-    private HtmlReport(Verdict verdict) {
+    private HtmlReport(CheckVerdict verdict) {
         this.verdict = verdict;
     }
 
-    public static String of(Verdict verdict) throws IOException {
+    public static String of(CheckVerdict verdict) throws IOException {
         var report = new HtmlReport(verdict);
         report.write();
         try (var head = Objects.requireNonNull(HtmlReport.class.getResourceAsStream("head.html"))) {
@@ -30,61 +30,61 @@ public final class HtmlReport {
     }
 
     private void write() {
-        var course = verdict.course();
-        add("<title>{}: {}</title>", verdict.standing(), course.title());
+        var timeline = verdict.timeline();
+        add("<title>{}: {}</title>", verdict.validity(), timeline.title());
         add(
                 "<h1 class='{}'>Verdict: {}</h1><p>{}</p>",
-                verdict.standing().name(),
-                verdict.standing(),
+                verdict.validity().name(),
+                verdict.validity(),
                 verdict.reason());
-        add("<h2>Timeline</h2><p>{}<br>{}</p>", course.title(), course.summary());
-        draw(Chart.of(verdict));
+        add("<h2>Timeline</h2><p>{}<br>{}</p>", timeline.title(), timeline.summary());
+        draw(TimelineChart.of(verdict));
         add("<h2>Guarantees</h2><table>");
-        for (var it : verdict.rulings()) {
+        for (var it : verdict.results()) {
             add(
                     "<tr><th class='{}'>{}<td>{}<td>{}",
-                    it.standing().name(),
-                    it.standing(),
-                    it.promise().sentence(),
-                    it.grounds());
+                    it.validity().name(),
+                    it.validity(),
+                    it.guarantee().description(),
+                    it.details());
         }
         add("</table>");
-        for (var ruling : verdict.rulings()) {
-            ruling.breaches().forEach(it -> show("Violated: " + ruling.promise().sentence(), it));
+        for (var result : verdict.results()) {
+            result.violations().forEach(it -> show("Violated: " + result.guarantee().description(), it));
         }
-        verdict.surprises().forEach(it -> show("Surprising, but allowed", it));
+        verdict.allowedAnomalies().forEach(it -> show("Surprising, but allowed", it));
     }
 
-    private void show(String heading, Exhibit exhibit) {
-        var cited = Cited.in(verdict, exhibit);
-        add("<section><h2>{}</h2><p>{}</p><ul>", heading, exhibit.sentence());
+    private void show(String heading, Counterexample example) {
+        var cited = CitedLine.in(verdict, example);
+        add("<section><h2>{}</h2><p>{}</p><ul>", heading, example.description());
         cited.forEach(it -> add("<li>{}", it));
         add("</ul>");
-        draw(Chart.around(cited, verdict.course()));
+        draw(TimelineChart.around(cited, verdict.timeline()));
         add("</section>");
     }
 
-    private void draw(Chart chart) {
+    private void draw(TimelineChart chart) {
         add("<table class='chart'>");
         for (var lane : chart.lanes()) {
-            add("<tr><th scope='row'>{}<td><svg class='{}'>", lane.label(), lane.ink());
-            for (var it : lane.stretches()) {
-                double from = chart.place(it.from());
+            add("<tr><th scope='row'>{}<td><svg class='{}'>", lane.label(), lane.style());
+            for (var it : lane.intervals()) {
+                double from = chart.position(it.from());
                 add(
                         "<rect x='{}' width='{}' height='14'>",
                         percent(from),
-                        percent(Math.max(0.001, chart.place(it.to()) - from)));
+                        percent(Math.max(0.001, chart.position(it.to()) - from)));
                 add(
                         "<title>{} to {}</title></rect>",
-                        Course.seconds(it.from()),
-                        Course.seconds(it.to()));
+                        RunTimeline.seconds(it.from()),
+                        RunTimeline.seconds(it.to()));
             }
             add("</svg>");
         }
         add(
                 "<tr><td><td>{}<span>{}</span></table>",
-                Course.seconds(chart.from()),
-                Course.seconds(chart.to()));
+                RunTimeline.seconds(chart.from()),
+                RunTimeline.seconds(chart.to()));
     }
 
     private static String percent(double share) {

@@ -5,8 +5,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Locale;
-import turtlelab.judge.verdict.Exhibit;
-import turtlelab.judge.verdict.Verdict;
+import turtlelab.judge.verdict.Counterexample;
+import turtlelab.judge.verdict.CheckVerdict;
 
 /**
  * A machine-readable report.
@@ -14,38 +14,38 @@ import turtlelab.judge.verdict.Verdict;
 public final class JsonReport {
     private JsonReport() {}
 
-    public static ObjectNode of(Verdict verdict) {
-        var course = verdict.course();
+    public static ObjectNode of(CheckVerdict verdict) {
+        var timeline = verdict.timeline();
         var json =
                 JsonNodeFactory.instance
                         .objectNode()
-                        .put("verdict", word(verdict.standing()))
+                        .put("verdict", jsonName(verdict.validity()))
                         .put("reason", verdict.reason())
-                        .put("seconds", course.length() / 1e9)
-                        .put("operations", course.operations())
-                        .put("unanswered", course.unanswered())
-                        .put("faults", course.faults().size())
-                        .put("elections", course.elections());
-        var promises = json.putObject("promises");
-        for (var ruling : verdict.rulings()) {
-            var promise =
-                    promises.putObject(word(ruling.promise()))
-                            .put("standing", word(ruling.standing()))
-                            .put("grounds", ruling.grounds());
-            add(ruling.breaches(), promise.putArray("breaches"));
+                        .put("seconds", timeline.length() / 1e9)
+                        .put("operations", timeline.operations())
+                        .put("unanswered", timeline.unsuccessful())
+                        .put("faults", timeline.faults().size())
+                        .put("elections", timeline.elections());
+        var guarantees = json.putObject("promises");
+        for (var result : verdict.results()) {
+            var guarantee =
+                    guarantees.putObject(jsonName(result.guarantee()))
+                            .put("standing", jsonName(result.validity()))
+                            .put("grounds", result.details());
+            add(result.violations(), guarantee.putArray("breaches"));
         }
-        add(verdict.surprises(), json.putArray("surprises"));
+        add(verdict.allowedAnomalies(), json.putArray("surprises"));
         return json;
     }
 
-    private static void add(List<Exhibit> exhibits, ArrayNode to) {
-        for (var exhibit : exhibits) {
-            exhibit.lines()
-                    .forEach(to.addObject().put("what", exhibit.sentence()).putArray("lines")::add);
+    private static void add(List<Counterexample> examples, ArrayNode to) {
+        for (var example : examples) {
+            example.lines()
+                    .forEach(to.addObject().put("what", example.description()).putArray("lines")::add);
         }
     }
 
-    private static String word(Enum<?> value) {
+    private static String jsonName(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
     }
 }

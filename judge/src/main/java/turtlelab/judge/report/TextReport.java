@@ -5,77 +5,77 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.join.text.Printable;
-import turtlelab.judge.verdict.Course;
-import turtlelab.judge.verdict.Exhibit;
-import turtlelab.judge.verdict.Verdict;
+import turtlelab.judge.verdict.RunTimeline;
+import turtlelab.judge.verdict.Counterexample;
+import turtlelab.judge.verdict.CheckVerdict;
 
 /**
  * A report for a terminal, with the verdict at the end.
  */
 public final class TextReport {
 
-    private static final int WIDEST = 120;
+    private static final int MAX_WIDTH = 120;
 
-    private final Verdict verdict;
+    private final CheckVerdict verdict;
     private final int width;
     private final List<String> lines = new ArrayList<>();
 
-    private TextReport(Verdict verdict, int width) {
+    private TextReport(CheckVerdict verdict, int width) {
         this.verdict = verdict;
-        this.width = Math.min(width, WIDEST);
+        this.width = Math.min(width, MAX_WIDTH);
     }
 
     /**
  * Lines of at most {@code width} columns, free of control characters from the history.
  */
-    public static List<String> of(Verdict verdict, int width) {
+    public static List<String> of(CheckVerdict verdict, int width) {
         var report = new TextReport(verdict, width);
         report.write();
         return report.lines.stream().map(it -> Printable.line(it).stripTrailing()).toList();
     }
 
     private void write() {
-        say("", verdict.course().title());
-        say("", verdict.course().summary());
+        addWrapped("", verdict.timeline().title());
+        addWrapped("", verdict.timeline().summary());
         lines.add("");
-        draw(Chart.of(verdict));
+        draw(TimelineChart.of(verdict));
         lines.add("");
         int column =
-                verdict.rulings().stream()
-                                .mapToInt(it -> it.standing().toString().length())
+                verdict.results().stream()
+                                .mapToInt(it -> it.validity().toString().length())
                                 .max()
                                 .orElse(0)
                         + 2;
-        verdict.rulings()
+        verdict.results()
                 .forEach(
                         it ->
-                                say(
-                                        padded(it.standing().toString(), column),
+                                addWrapped(
+                                        padded(it.validity().toString(), column),
                                         "%s (%s)"
-                                                .formatted(it.promise().sentence(), it.grounds())));
-        for (var ruling : verdict.rulings()) {
-            if (!ruling.breaches().isEmpty()) {
+                                                .formatted(it.guarantee().description(), it.details())));
+        for (var result : verdict.results()) {
+            if (!result.violations().isEmpty()) {
                 lines.add("");
-                say("Violated: ", ruling.promise().sentence());
-                show("Observed: ", ruling.breaches().getFirst());
+                addWrapped("Violated: ", result.guarantee().description());
+                show("Observed: ", result.violations().getFirst());
             }
         }
-        for (var surprise : verdict.surprises()) {
+        for (var allowed : verdict.allowedAnomalies()) {
             lines.add("");
-            show("Allowed:  ", surprise);
+            show("Allowed:  ", allowed);
         }
         lines.add("");
-        say("", "Verdict: %s. %s".formatted(verdict.standing(), verdict.reason()));
+        addWrapped("", "Verdict: %s. %s".formatted(verdict.validity(), verdict.reason()));
     }
 
-    private void show(String lead, Exhibit exhibit) {
-        say(lead, exhibit.sentence());
-        var cited = Cited.in(verdict, exhibit);
-        cited.forEach(it -> say("  * ", it.toString()));
-        draw(Chart.around(cited, verdict.course()));
+    private void show(String prefix, Counterexample example) {
+        addWrapped(prefix, example.description());
+        var cited = CitedLine.in(verdict, example);
+        cited.forEach(it -> addWrapped("  * ", it.toString()));
+        draw(TimelineChart.around(cited, verdict.timeline()));
     }
 
-    private void draw(Chart chart) {
+    private void draw(TimelineChart chart) {
         int labels =
                 Math.min(
                         width / 3,
@@ -88,40 +88,40 @@ public final class TextReport {
                                         padded(it.label(), labels)
                                                 + " "
                                                 + strip(chart, it, columns)));
-        var end = Course.seconds(chart.to());
+        var end = RunTimeline.seconds(chart.to());
         lines.add(
                 " ".repeat(labels + 1)
-                        + padded(Course.seconds(chart.from()), columns - end.length())
+                        + padded(RunTimeline.seconds(chart.from()), columns - end.length())
                         + end);
     }
 
-    private static String strip(Chart chart, Chart.Lane lane, int columns) {
+    private static String strip(TimelineChart chart, TimelineChart.Lane lane, int columns) {
         var strip = ".".repeat(columns).toCharArray();
-        char ink =
-                switch (lane.ink()) {
+        char symbol =
+                switch (lane.style()) {
                     case WRITES -> '#';
                     case LEADER -> '=';
                     case FAULT -> 'x';
                     case EXHIBIT -> '!';
                 };
-        for (var stretch : lane.stretches()) {
+        for (var interval : lane.intervals()) {
             int from =
-                    Math.min(columns - 1, (int) Math.round(chart.place(stretch.from()) * columns));
+                    Math.min(columns - 1, (int) Math.round(chart.position(interval.from()) * columns));
             Arrays.fill(
                     strip,
                     from,
-                    Math.max(from + 1, (int) Math.round(chart.place(stretch.to()) * columns)),
-                    ink);
+                    Math.max(from + 1, (int) Math.round(chart.position(interval.to()) * columns)),
+                    symbol);
         }
         return new String(strip);
     }
 
-    private void say(String lead, String text) {
-        int room = width - lead.length();
+    private void addWrapped(String prefix, String text) {
+        int available = width - prefix.length();
         var pieces =
-                Pattern.compile("(?s)\\S.{0,%d}(?= |$)|\\S{1,%d}".formatted(room - 1, room))
+                Pattern.compile("(?s)\\S.{0,%d}(?= |$)|\\S{1,%d}".formatted(available - 1, available))
                         .matcher(text);
-        for (var start = lead; pieces.find(); start = " ".repeat(lead.length())) {
+        for (var start = prefix; pieces.find(); start = " ".repeat(prefix.length())) {
             lines.add(start + pieces.group());
         }
     }

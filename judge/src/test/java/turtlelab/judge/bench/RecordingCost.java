@@ -9,11 +9,11 @@ import java.util.stream.Stream;
 import turtlelab.join.base.Clock;
 import turtlelab.join.tls.Tls;
 import turtlelab.judge.history.HistoryWriter;
-import turtlelab.judge.load.Plan;
-import turtlelab.judge.load.Recording;
+import turtlelab.judge.load.RecordingPlan;
+import turtlelab.judge.load.HistoryRecorder;
 import turtlelab.judge.load.Workload;
-import turtlelab.judge.member.GrpcMember;
-import turtlelab.judge.member.Member;
+import turtlelab.judge.member.GrpcCheckClient;
+import turtlelab.judge.member.CheckClient;
 
 /**
  * A benchmark of throughput with and without recording, in alternate seconds; watches run in both.
@@ -24,13 +24,13 @@ final class RecordingCost {
     private RecordingCost() {}
 
     /** Takes a folder for the history, and the members' URLs. */
-    public static void main(String[] words) throws Exception {
+    public static void main(String[] args) throws Exception {
         var members =
-                Stream.of(words)
+                Stream.of(args)
                         .skip(1)
-                        .<Member>map(
+                        .<CheckClient>map(
                                 it ->
-                                        new GrpcMember(
+                                        new GrpcCheckClient(
                                                 it,
                                                 URI.create(it),
                                                 Tls.NONE,
@@ -39,9 +39,9 @@ final class RecordingCost {
                         .toList();
         var writes = new AtomicBoolean(true);
         var counts = new long[2];
-        try (var history = new HistoryWriter(Path.of(words[0], "cost.jsonl"));
-                var recording =
-                        new Recording(
+        try (var history = new HistoryWriter(Path.of(args[0], "cost.jsonl"));
+                var recorder =
+                        new HistoryRecorder(
                                 members,
                                 line -> {
                                     if (writes.get()) {
@@ -50,13 +50,13 @@ final class RecordingCost {
                                 },
                                 Clock.SYSTEM,
                                 new SplittableRandom(1))) {
-            recording.begin(new Plan("", Workload.usual(), 2, Double.MAX_VALUE, Duration.ZERO));
+            recorder.begin(new RecordingPlan("", Workload.defaults(), 2, Double.MAX_VALUE, Duration.ZERO));
             Clock.SYSTEM.pause(Duration.ofSeconds(SECONDS)); // JIT warm-up
             for (int second = 0; second < SECONDS; second++) {
                 writes.set(second % 2 == 0);
-                long before = recording.operations();
+                long before = recorder.operations();
                 Clock.SYSTEM.pause(Duration.ofSeconds(1));
-                counts[second % 2] += recording.operations() - before;
+                counts[second % 2] += recorder.operations() - before;
             }
         }
         System.out.printf(

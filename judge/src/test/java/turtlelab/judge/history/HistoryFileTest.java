@@ -12,10 +12,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.judge.stage.HonestRun;
+import turtlelab.judge.stage.ValidHistoryGenerator;
 
 class HistoryFileTest {
-    private final List<Line> written = new ArrayList<>();
+    private final List<HistoryLine> written = new ArrayList<>();
     private Path file;
     private List<String> text;
 
@@ -23,13 +23,13 @@ class HistoryFileTest {
     void write(@TempDir Path folder) throws IOException {
         file = folder.resolve("h.jsonl");
         try (var history = new HistoryWriter(file)) {
-            new HonestRun(1, history.andThen(written::add)).play(200);
+            new ValidHistoryGenerator(1, history.andThen(written::add)).generate(200);
         }
         text = new ArrayList<>(Files.readAllLines(file));
     }
 
-    private List<Line> read() throws IOException {
-        var lines = new ArrayList<Line>();
+    private List<HistoryLine> read() throws IOException {
+        var lines = new ArrayList<HistoryLine>();
         new HistoryFile(Files.write(file, text)).read((_, _) -> true, (line, _) -> lines.add(line));
         return lines;
     }
@@ -40,7 +40,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void soItIsAfterAWayThroughWindows() throws Exception {
+    void aFileSavedOnWindowsIsRead() throws Exception {
         text.replaceAll(it -> it + "\r");
         text.set(0, "\uFEFF" + text.getFirst());
         text.add("");
@@ -54,7 +54,7 @@ class HistoryFileTest {
     }
 
     @Test
-    void soIsThePlaceOfAMissingOne() {
+    void thePositionOfAMissingLineIsNamed() {
         text.remove(6);
         assertThatThrownBy(this::read).hasMessageContaining("h.jsonl:7: this line was changed");
     }
@@ -66,13 +66,13 @@ class HistoryFileTest {
     }
 
     @Test
-    void anotherFileIsNoHistory() {
+    void aFileOfAnotherFormatIsRejected() {
         text = List.of("nodes: 3");
         assertThatThrownBy(this::read).hasMessageContaining("h.jsonl:1: not a history");
     }
 
     @Test
-    void noHistoryIsWrittenOver() {
+    void aHistoryIsNeverOverwritten() {
         assertThatThrownBy(() -> new HistoryWriter(file))
                 .isInstanceOf(FileAlreadyExistsException.class);
     }

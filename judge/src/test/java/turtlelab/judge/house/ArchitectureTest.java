@@ -2,22 +2,22 @@ package turtlelab.judge.house;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.house.Layers;
-import turtlelab.join.house.TopDown;
+import turtlelab.join.house.PackageLayers;
+import turtlelab.join.house.LayeringRules;
 
 /**
  * The dependency rules of the checker's packages.
  */
-class ArchitectureTest implements TopDown {
-    private static final Layers LAYERS =
-            Layers.of(
+class ArchitectureTest implements LayeringRules {
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     "turtlelab.judge.",
                     List.of("load", "rule", "report"),
                     List.of("member", "verdict"),
                     List.of("history"));
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 

@@ -3,22 +3,22 @@ package turtlelab.judge.report;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
-import turtlelab.judge.history.Line;
-import turtlelab.judge.stage.Story;
-import turtlelab.judge.verdict.Verdict;
+import turtlelab.judge.history.HistoryLine;
+import turtlelab.judge.stage.HistoryBuilder;
+import turtlelab.judge.verdict.CheckVerdict;
 
 class ReportsTest {
-    private final Verdict verdict =
-            new Story()
-                    .then(at -> new Line.Leader("a", at, 1))
-                    .then(at -> new Line.Struck(1, at, "<script>\033[2J"))
+    private final CheckVerdict verdict =
+            new HistoryBuilder()
+                    .then(at -> new HistoryLine.Leader("a", at, 1))
+                    .then(at -> new HistoryLine.Injected(1, at, "<script>\033[2J"))
                     .put(2, "k", "<b>")
                     .put(3, "k", "two")
                     .got(2, "k", "<b>")
                     .verdict();
 
     @Test
-    void theTextSaysWhatWasPromisedAndWhatHappened() {
+    void theTextNamesTheViolatedGuaranteeAndTheEvidence() {
         assertThat(String.join("\n", TextReport.of(verdict, 120)))
                 .containsSubsequence(
                         "a leads",
@@ -37,14 +37,14 @@ class ReportsTest {
     }
 
     @Test
-    void onThePageTextStaysTextAndNothingIsFetched() throws Exception {
+    void theHtmlIsEscapedAndSelfContained() throws Exception {
         assertThat(HtmlReport.of(verdict))
                 .contains("&lt;script>", "k=&lt;b>", "Verdict: broken")
                 .doesNotContain("<script", "<b>", "://");
     }
 
     @Test
-    void programsGetTheLines() {
+    void theJsonHasTheLineNumbers() {
         assertThat(JsonReport.of(verdict).at("/promises/order/breaches/0/lines").toString())
                 .isEqualTo("[9,12]");
     }

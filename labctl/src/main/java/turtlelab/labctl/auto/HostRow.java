@@ -6,10 +6,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.Board;
-import turtlelab.join.auto.Stored;
+import turtlelab.join.auto.AutoClusterState;
+import turtlelab.join.auto.StoredKey;
 import turtlelab.join.auto.Volunteer;
-import turtlelab.join.cluster.Picture;
+import turtlelab.join.cluster.MembershipStatus;
 
 /**
  * A host of an automatic cluster at one moment.
@@ -23,62 +23,62 @@ public record HostRow(
     /**
  * All known hosts, sorted by name.
  */
-    static List<HostRow> of(List<Stored> keys, Picture picture) {
-        var board = Board.of(keys);
+    static List<HostRow> of(List<StoredKey> keys, MembershipStatus status) {
+        var cluster = AutoClusterState.of(keys);
         var names = new TreeSet<String>();
-        board.volunteers().forEach(it -> names.add(it.name()));
-        names.addAll(board.nominated().keySet());
-        names.addAll(board.marks().revoked());
-        names.addAll(board.marks().penalised());
+        cluster.volunteers().forEach(it -> names.add(it.name()));
+        names.addAll(cluster.nominated().keySet());
+        names.addAll(cluster.flags().revoked());
+        names.addAll(cluster.flags().penalised());
         keys.stream()
                 .filter(it -> it.key().startsWith(AutoKeys.NAME))
                 .forEach(it -> names.add(it.key().substring(AutoKeys.NAME.length())));
         var rows = new ArrayList<HostRow>();
         for (var name : names) {
-            rows.add(row(name, board, picture));
+            rows.add(row(name, cluster, status));
         }
         return rows;
     }
 
-    private static HostRow row(String name, Board board, Picture picture) {
-        var offer = board.volunteers().stream().filter(it -> it.name().equals(name)).findFirst();
+    private static HostRow row(String name, AutoClusterState cluster, MembershipStatus status) {
+        var offer = cluster.volunteers().stream().filter(it -> it.name().equals(name)).findFirst();
         var urls =
                 offer.map(Volunteer::peerUrls)
-                        .orElse(board.nominated().getOrDefault(name, List.of()));
-        var seat =
-                picture.members().stream()
+                        .orElse(cluster.nominated().getOrDefault(name, List.of()));
+        var memberStatus =
+                status.members().stream()
                         .filter(it -> !Collections.disjoint(it.member().peerUrls(), urls))
                         .findFirst();
-        var state = seat.map(it -> state(it, offer)).orElseGet(() -> state(name, board, offer));
+        var state = memberStatus.map(it -> state(it, offer)).orElseGet(() -> state(name, cluster, offer));
         return new HostRow(
                 name,
                 state,
-                seat.map(it -> it.member().hex()).orElse(""),
+                memberStatus.map(it -> it.member().hex()).orElse(""),
                 urls,
                 offer.map(Volunteer::zone).orElse(""),
-                board.marks().flapsOf(name));
+                cluster.flags().flapsOf(name));
     }
 
-    private static String state(Picture.Seen seat, Optional<Volunteer> offer) {
-        var member = seat.member();
+    private static String state(MembershipStatus.Probed memberStatus, Optional<Volunteer> offer) {
+        var member = memberStatus.member();
         if (member.learner()) {
             return member.started() ? "learner" : "nominated";
         }
-        if (seat.health().dead()) {
+        if (memberStatus.health().dead()) {
             return "dead";
         }
         return offer.isPresent() ? "member" : "leaving";
     }
 
-    private static String state(String name, Board board, Optional<Volunteer> offer) {
-        if (board.marks().revoked().contains(name)) {
+    private static String state(String name, AutoClusterState cluster, Optional<Volunteer> offer) {
+        if (cluster.flags().revoked().contains(name)) {
             return "revoked";
         }
-        if (board.marks().penalised().contains(name)) {
+        if (cluster.flags().penalised().contains(name)) {
             return "penalised";
         }
         // A nomination without a starting mark is stale, and not yet cleared.
-        if (board.marks().starting().contains(name)) {
+        if (cluster.flags().starting().contains(name)) {
             return "nominated";
         }
         return offer.isPresent() ? "volunteer" : "client";

@@ -4,16 +4,16 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.labctl.bench.work.Targets;
-import turtlelab.labctl.cert.Bearer;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.bench.work.BenchTargets;
+import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.SpareLab;
-import turtlelab.labctl.lab.action.Up;
-import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.look.LabStatus;
 import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * A temporary three-node lab of one engine, on unused loopback addresses.
@@ -22,36 +22,36 @@ final class BenchLab implements AutoCloseable {
 
     static final int NODES = 3;
     static final String ELECTIONS = "elections under load";
-    private static final Duration START_LIMIT = Duration.ofSeconds(60);
+    private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
-    private final SpareLab spare;
+    private final TemporaryLab temporary;
     private final LiveLab lab;
     private double startMillis;
     private double startCpuMillis;
     private long firstTerm;
 
-    private BenchLab(SpareLab spare, boolean tls) {
-        this.spare = spare;
-        this.lab = spare.live().meant(spare.live().lab().withTls(tls));
+    private BenchLab(TemporaryLab temporary, boolean tls) {
+        this.temporary = temporary;
+        this.lab = temporary.live().withLab(temporary.live().lab().withTls(tls));
     }
 
     /**
  * Creates and starts a lab of this engine.
  */
-    static BenchLab raise(Engine engine, Bench.Plan plan) throws InterruptedException {
-        var raised = new BenchLab(SpareLab.open(engine, plan.heap(), NODES), plan.tls());
-        raised.up();
-        return raised;
+    static BenchLab create(Engine engine, WarmBench.Plan plan) throws InterruptedException {
+        var created = new BenchLab(TemporaryLab.open(engine, plan.heap(), NODES), plan.tls());
+        created.up();
+        return created;
     }
 
     private void up() throws InterruptedException {
         try {
             if (lab.lab().tls()) {
-                lab.authority().found(); // keeps class loading out of the first timing
+                lab.authority().initialize(); // keeps class loading out of the first timing
             }
             lab.prepare(_ -> {}); // build time is not startup time
             long begin = lab.time().nanos();
-            new Up(lab, Progress.silent(), START_LIMIT).run();
+            new UpAction(lab, ProgressReporter.silent(), START_TIMEOUT).run();
             startMillis = (lab.time().nanos() - begin) / 1e6;
             startCpuMillis = cpuMillis() / NODES;
             firstTerm = term();
@@ -69,27 +69,27 @@ final class BenchLab implements AutoCloseable {
  * The current leader.
  */
     NodeSpec leader() throws InterruptedException {
-        return leading().node();
+        return leaderReport().node();
     }
 
-    private NodeReport leading() throws InterruptedException {
-        return Look.settled(lab)
+    private NodeReport leaderReport() throws InterruptedException {
+        return LabStatus.settled(lab)
                 .leader()
                 .orElseThrow(
                         () ->
-                                new LabFailure(
-                                        LabFailure.Kind.UNHEALTHY,
+                                new LabException(
+                                        LabException.Kind.UNHEALTHY,
                                         "no leader among " + lab.lab().names()));
     }
 
     /**
  * All client URLs, the leader's first, so that clients are spread alike for every engine.
  */
-    Targets targets() throws InterruptedException {
+    BenchTargets targets() throws InterruptedException {
         var leader = leader();
         var others = lab.lab().nodes().stream().filter(node -> !node.equals(leader));
         var urls = Stream.concat(Stream.of(leader), others).map(node -> lab.urls(node).client());
-        return new Targets(urls.toList(), lab.tls(Bearer.ROOT));
+        return new BenchTargets(urls.toList(), lab.tls(CertSubject.ROOT));
     }
 
     /**
@@ -114,7 +114,7 @@ final class BenchLab implements AutoCloseable {
     }
 
     private long term() throws InterruptedException {
-        return leading().status().orElseThrow().term();
+        return leaderReport().status().orElseThrow().term();
     }
 
     /**
@@ -143,6 +143,6 @@ final class BenchLab implements AutoCloseable {
 
     @Override
     public void close() {
-        spare.close();
+        temporary.close();
     }
 }

@@ -10,11 +10,11 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParentCommand;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.labctl.bench.Bench;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.bench.WarmBench;
 import turtlelab.labctl.bench.ColdBench;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.lab.Engine;
 
 /** {@code labctl bench}. */
@@ -33,7 +33,7 @@ import turtlelab.labctl.lab.Engine;
         })
 final class BenchCommand implements Callable<Integer> {
 
-    private static final int MOST_BUSY = 64;
+    private static final int MAX_BUSY = 64;
 
     /**
  * A strong reference: an unreferenced logger loses its level.
@@ -118,12 +118,12 @@ final class BenchCommand implements Callable<Integer> {
         var session = labctl.session();
         var length = Duration.ofSeconds(seconds);
         var plan =
-                new Bench.Plan(engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
+                new WarmBench.Plan(engines, only, rounds, length, keys(fill), watches, heap, busy, tls);
         check(plan);
         session.requireFullSpeed();
         try (var progress = session.terminal().progress(session.streams())) {
             var results =
-                    cold ? new ColdBench(plan, progress).run() : new Bench(plan, progress).run();
+                    cold ? new ColdBench(plan, progress).run() : new WarmBench(plan, progress).run();
             var out = session.streams().out();
             if (json) {
                 out.println(results.json());
@@ -134,21 +134,21 @@ final class BenchCommand implements Callable<Integer> {
         return ExitCodes.OK;
     }
 
-    private void check(Bench.Plan plan) {
-        Given.atLeast(1, "--rounds", rounds);
-        if (busy < 0 || busy > MOST_BUSY) {
-            throw Given.wrong("--busy %d: use 0 to %d".formatted(busy, MOST_BUSY));
+    private void check(WarmBench.Plan plan) {
+        OptionValues.atLeast(1, "--rounds", rounds);
+        if (busy < 0 || busy > MAX_BUSY) {
+            throw OptionValues.invalid("--busy %d: use 0 to %d".formatted(busy, MAX_BUSY));
         }
         if (cold && (plan.fill() > 0 || watches > 0)) {
-            throw Given.wrong("--cold measures empty clusters: leave --fill and --watches out");
+            throw OptionValues.invalid("--cold measures empty clusters: leave --fill and --watches out");
         }
     }
 
     private static int keys(String text) {
         var number = text.toLowerCase(Locale.ROOT).replace("k", "000").replace("m", "000000");
         if (!number.matches("[0-9]{1,9}")) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
                     "--fill %s: use a number of keys such as 100000, 200k or 1M".formatted(text));
         }
         return Integer.parseInt(number);

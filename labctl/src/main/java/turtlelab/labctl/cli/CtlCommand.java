@@ -10,18 +10,18 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
-import turtlelab.ctl.setting.Setting;
-import turtlelab.join.cluster.Pass;
-import turtlelab.join.motion.Pace;
+import turtlelab.ctl.setting.CtlContext;
+import turtlelab.join.cluster.ClientCredentials;
+import turtlelab.join.motion.ClockSpeed;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.labctl.cert.Bearer;
-import turtlelab.labctl.cli.join.LiveGuard;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.cli.join.QuorumAddGuard;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Session;
+import turtlelab.labctl.cli.open.CliSession;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Lodge;
+import turtlelab.labctl.lab.FaultDaemonProcess;
 import turtlelab.labctl.lab.Ports;
 
 /**
@@ -49,21 +49,21 @@ final class CtlCommand {
     static final String NAME = "ctl";
 
     private static final String ENDPOINTS = "ETCDCTL_ENDPOINTS";
-    private static final Set<String> PLACES =
+    private static final Set<String> ENDPOINT_VARIABLES =
             Set.of(ENDPOINTS, "ETCDCTL_ENDPOINT", "ETCDCTL_PEERS", "ETCDCTL_DISCOVERY_SRV");
-    private static final String PLACE =
+    private static final String ENDPOINT_FLAG =
             "(--?(endpoints?|peers|discovery-srv)|-C|-D|-d)(=.*)?|-[dDC].+";
 
     /**
  * In lab time; longer than a node's own request timeout.
  */
-    private static final Duration PATIENCE = Duration.ofSeconds(10);
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
     /** An emulated node takes seconds for the first request of each kind. */
     private static final Duration EMULATED_TIMEOUT = Duration.ofMinutes(1);
 
-    private static final Duration PATIENCE_BY_HAND = Duration.ofHours(1);
-    private static final String STANDS =
+    private static final Duration MANUAL_TIMEOUT = Duration.ofHours(1);
+    private static final String PAUSED_NOTICE =
             "labctl: time is paused; requests that need other nodes wait for `labctl time deliver`";
 
     private CtlCommand() {}
@@ -71,73 +71,73 @@ final class CtlCommand {
     /**
  * The environment, with the lab's endpoints if there is a lab and no others are given.
  */
-    static Map<String, String> environment(Session session, List<String> words) {
-        var given = new HashMap<>(session.environment());
+    static Map<String, String> environment(CliSession session, List<String> args) {
+        var env = new HashMap<>(session.environment());
         if (session.seat().isPresent()) {
-            given.keySet().removeAll(PLACES); // they may be those of another seat
+            env.keySet().removeAll(ENDPOINT_VARIABLES); // they may be those of another seat
         }
-        if (given.keySet().stream().anyMatch(PLACES::contains)
-                || flags(words).anyMatch(it -> it.matches(PLACE))) {
-            return given;
+        if (env.keySet().stream().anyMatch(ENDPOINT_VARIABLES::contains)
+                || flags(args).anyMatch(it -> it.matches(ENDPOINT_FLAG))) {
+            return env;
         }
-        LabOptions.ifRaisedIn(session)
+        LabOptions.findIn(session)
                 .map(LiveLab::endpoints)
                 .or(() -> session.seat().map(it -> it.host() + ":" + Ports.STANDARD.client()))
-                .ifPresent(it -> given.put(ENDPOINTS, Given.url(it)));
-        return given;
+                .ifPresent(it -> env.put(ENDPOINTS, OptionValues.url(it)));
+        return env;
     }
 
     /**
  * Adds the quorum guard and, if the target is a TLS lab, root's client certificate.
  */
-    static Setting inLab(Setting setting, Session session, List<String> words) {
-        Supplier<Optional<LiveLab>> meant =
-                () -> LabOptions.ifRaisedIn(session).filter(lab -> isNamed(lab, setting, words));
+    static CtlContext inLab(CtlContext ctlContext, CliSession session, List<String> args) {
+        Supplier<Optional<LiveLab>> target =
+                () -> LabOptions.findIn(session).filter(lab -> isTarget(lab, ctlContext, args));
         boolean hasCertificates = Files.exists(folder(session).certificates());
         var files =
-                (hasCertificates ? meant.get() : Optional.<LiveLab>empty())
+                (hasCertificates ? target.get() : Optional.<LiveLab>empty())
                         .filter(it -> it.lab().tls())
-                        .map(it -> it.authority().files(Bearer.ROOT));
-        var pace = new Lodge(folder(session)).pace();
-        var slowedLab = pace == Pace.FULL ? Optional.<LiveLab>empty() : meant.get();
-        var patient = slowedLab.map(it -> slowed(setting, pace, it)).orElse(setting);
+                        .map(it -> it.authority().files(CertSubject.ROOT));
+        var clockSpeed = new FaultDaemonProcess(folder(session)).pace();
+        var slowedLab = clockSpeed == ClockSpeed.FULL ? Optional.<LiveLab>empty() : target.get();
+        var adjusted = slowedLab.map(it -> slowed(ctlContext, clockSpeed, it)).orElse(ctlContext);
         if (session.environment().containsKey("LAB_ACCELERATION")
-                && meant.get().map(LiveLab::lab).filter(session::emulates).isPresent()) {
-            patient = patient.waiting(EMULATED_TIMEOUT);
+                && target.get().map(LiveLab::lab).filter(session::emulates).isPresent()) {
+            adjusted = adjusted.withTimeout(EMULATED_TIMEOUT);
         }
-        return patient.with(files.orElse(TlsFiles.NONE))
-                .routedBy(url -> meant.get().map(lab -> lab.route(url)).orElse(url))
-                .guardedBy(new LiveGuard(() -> meant.get().map(LiveLab::pass).orElse(Pass.NONE)));
+        return adjusted.with(files.orElse(TlsFiles.NONE))
+                .routedBy(url -> target.get().map(lab -> lab.route(url)).orElse(url))
+                .guardedBy(new QuorumAddGuard(() -> target.get().map(LiveLab::credentials).orElse(ClientCredentials.NONE)));
     }
 
-    private static boolean isNamed(LiveLab lab, Setting setting, List<String> words) {
+    private static boolean isTarget(LiveLab lab, CtlContext ctlContext, List<String> args) {
         var named =
-                String.join(" ", words)
-                        + PLACES.stream()
-                                .map(it -> setting.environment().getOrDefault(it, ""))
+                String.join(" ", args)
+                        + ENDPOINT_VARIABLES.stream()
+                                .map(it -> ctlContext.environment().getOrDefault(it, ""))
                                 .toList();
         return Stream.of(lab.endpoints().split(",", -1))
                 .anyMatch(it -> named.contains(it.replaceFirst(".*//", "")));
     }
 
-    private static Setting slowed(Setting setting, Pace pace, LiveLab lab) {
-        if (pace != Pace.HAND) {
-            return setting.waiting(pace.stretch(PATIENCE));
+    private static CtlContext slowed(CtlContext ctlContext, ClockSpeed clockSpeed, LiveLab lab) {
+        if (clockSpeed != ClockSpeed.HAND) {
+            return ctlContext.withTimeout(clockSpeed.toHostTime(TIMEOUT));
         }
         if (!lab.lab().tls()) { // with TLS no message is held
-            setting.streams().err().println(STANDS);
+            ctlContext.streams().err().println(PAUSED_NOTICE);
         }
-        return setting.waiting(PATIENCE_BY_HAND);
+        return ctlContext.withTimeout(MANUAL_TIMEOUT);
     }
 
-    private static LabFolder folder(Session session) {
+    private static LabFolder folder(CliSession session) {
         return LabFolder.beside(session.labFile(), session.seat());
     }
 
     /**
  * Arguments after {@code --} belong to another program.
  */
-    private static Stream<String> flags(List<String> words) {
-        return words.stream().takeWhile(it -> !it.equals("--"));
+    private static Stream<String> flags(List<String> args) {
+        return args.stream().takeWhile(it -> !it.equals("--"));
     }
 }

@@ -9,27 +9,27 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.UsageMessageSpec;
 import picocli.CommandLine.ParameterException;
 import turtlelab.ctl.EtcdctlMain;
-import turtlelab.ctl.setting.AddGuard;
-import turtlelab.ctl.setting.Setting;
+import turtlelab.ctl.setting.MemberAddGuard;
+import turtlelab.ctl.setting.CtlContext;
 import turtlelab.drivers.Drivers;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
-import turtlelab.join.srv.OwnNameServer;
+import turtlelab.join.base.StdStreams;
+import turtlelab.join.srv.NameServerOverride;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.labctl.cli.open.Caller;
+import turtlelab.labctl.cli.open.CommandInvoker;
 import turtlelab.labctl.cli.open.ClientVariables;
-import turtlelab.labctl.cli.open.Complaint;
+import turtlelab.labctl.cli.open.ErrorPrinter;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Session;
-import turtlelab.labctl.cli.room.Messenger;
+import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.cli.room.RoomAgent;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.lab.roster.Roster;
-import turtlelab.labctl.render.OwnName;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.roster.LabRegistry;
+import turtlelab.labctl.render.ProgramName;
 import turtlelab.labctl.render.Terminal;
-import turtlelab.labctl.render.TextWriter;
+import turtlelab.labctl.render.PrintStreamWriter;
 
 /**
  * The entry point of labctl. When launched as etcdctl it delegates to {@link EtcdctlMain}.
@@ -46,38 +46,38 @@ import turtlelab.labctl.render.TextWriter;
             "Exit codes: 0 ok, 1 usage, 2 refused, 3 full, 4 failed, 5 unhealthy, 6 lost a race,"
                     + " 7 check failed, 8 nothing proved."
         })
-public final class Labctl implements Session.Source, Caller {
+public final class Labctl implements CliSession.Source, CommandInvoker {
 
     private static final String NAME_SERVER = "TURTLE_DNS_SERVER";
     private static final int HELP_WIDTH = 80;
-    private static final int LEAST_WIDTH = 55; // picocli's minimum
+    private static final int MIN_WIDTH = 55; // picocli's minimum
 
-    private final Session session;
+    private final CliSession session;
 
     /**
  * Whether the user invoked this command directly, not through another command.
  */
-    private final boolean isTyped;
+    private final boolean isTopLevel;
 
-    public Labctl(Session session) {
+    public Labctl(CliSession session) {
         this(session, true);
     }
 
-    private Labctl(Session session, boolean isTyped) {
+    private Labctl(CliSession session, boolean isTopLevel) {
         this.session = session;
-        this.isTyped = isTyped;
+        this.isTopLevel = isTopLevel;
     }
 
     /** Runs labctl, or etcdctl where the launcher asks for it, on this process's streams. */
-    public static void main(String... words) {
-        OwnNameServer.rememberNothing();
+    public static void main(String... args) {
+        NameServerOverride.disableCache();
         useOwnNameServer(System.getenv().getOrDefault(NAME_SERVER, ""));
-        useOwnName(speaksEtcdctl() || isCtl(words));
-        System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(words));
+        useInvokedName(isEtcdctl() || isCtl(args));
+        System.exit(new Labctl(session(System.getenv(), Path.of("").toAbsolutePath())).run(args));
     }
 
-    private static boolean isCtl(String... words) {
-        return String.join(" ", words).matches("(?s)(--seat[= ]\\S+ )?ctl( .*)?");
+    private static boolean isCtl(String... args) {
+        return String.join(" ", args).matches("(?s)(--seat[= ]\\S+ )?ctl( .*)?");
     }
 
     /**
@@ -86,7 +86,7 @@ public final class Labctl implements Session.Source, Caller {
     private static void useOwnNameServer(String hostPort) {
         try {
             if (!hostPort.isEmpty()) {
-                OwnNameServer.use(hostPort);
+                NameServerOverride.use(hostPort);
             }
         } catch (IllegalArgumentException e) {
             System.err.println("labctl: " + NAME_SERVER + ": " + e.getMessage());
@@ -98,48 +98,48 @@ public final class Labctl implements Session.Source, Caller {
  * Makes all further output name labctl as it was invoked.
  * @param hasData whether stdout carries user data, which must not be rewritten
  */
-    private static void useOwnName(boolean hasData) {
-        var name = ownName();
-        System.setErr(name.on(System.err));
+    private static void useInvokedName(boolean hasData) {
+        var name = invokedName();
+        System.setErr(name.wrap(System.err));
         if (!hasData) {
-            System.setOut(name.on(System.out));
+            System.setOut(name.wrap(System.out));
         }
     }
 
-    private static OwnName ownName() {
-        return OwnName.of(System.getProperty("labctl.called", "labctl"), Verbs.names());
+    private static ProgramName invokedName() {
+        return ProgramName.of(System.getProperty("labctl.called", "labctl"), LabctlCommands.names());
     }
 
-    private static boolean speaksEtcdctl() {
+    private static boolean isEtcdctl() {
         return "etcdctl".equals(System.getProperty("labctl.personality"));
     }
 
     /**
  * A session with this process's streams and this machine's programs.
  */
-    public static Session session(Map<String, String> environment, Path folder) {
-        var streams = Streams.ofProcess();
-        return new Session(
+    public static CliSession session(Map<String, String> environment, Path folder) {
+        var streams = StdStreams.ofProcess();
+        return new CliSession(
                 streams,
                 Terminal.of(streams, environment),
                 environment,
                 folder,
                 Drivers::open,
-                new LiveLab.Surroundings(
-                        Programs.ofThisMachine(environment),
+                new LiveLab.HostContext(
+                        ProgramLocator.ofThisMachine(environment),
                         Clock.SYSTEM,
                         ClientVariables.login(environment)),
-                Roster.of(environment));
+                LabRegistry.of(environment));
     }
 
     @Override
-    public Session session() {
+    public CliSession session() {
         return session;
     }
 
     @Override
-    public int call(Session other, List<String> words) {
-        return new Labctl(other, false).run(words.toArray(String[]::new));
+    public int call(CliSession other, List<String> args) {
+        return new Labctl(other, false).run(args.toArray(String[]::new));
     }
 
     /**
@@ -147,82 +147,82 @@ public final class Labctl implements Session.Source, Caller {
      *
      * @return the exit code
      */
-    public int run(String... words) {
+    public int run(String... args) {
         try {
-            if (speaksEtcdctl()) {
-                return Noting.run(
+            if (isEtcdctl()) {
+                return CommandRecorder.run(
                         session,
-                        Stream.concat(Stream.of(CtlCommand.NAME), Stream.of(words)).toList(),
-                        it -> new Labctl(it).etcdctl(List.of(words)));
+                        Stream.concat(Stream.of(CtlCommand.NAME), Stream.of(args)).toList(),
+                        it -> new Labctl(it).etcdctl(List.of(args)));
             }
-            var seating = Seating.of(session, List.of(words));
-            return Noting.run(
-                    seating.session(),
-                    seating.words(),
+            var seatArgs = SeatArguments.of(session, List.of(args));
+            return CommandRecorder.run(
+                    seatArgs.session(),
+                    seatArgs.args(),
                     it ->
-                            new Labctl(it, isTyped)
-                                    .runSeated(seating.words().toArray(String[]::new)));
-        } catch (LabFailure e) { // no such seat, or the lab's record is damaged
+                            new Labctl(it, isTopLevel)
+                                    .dispatch(seatArgs.args().toArray(String[]::new)));
+        } catch (LabException e) { // no such seat, or the lab's record is damaged
             return failed(e);
         }
     }
 
-    private int etcdctl(List<String> words) {
-        return EtcdctlMain.run(words, setting(session.environment()));
+    private int etcdctl(List<String> args) {
+        return EtcdctlMain.run(args, setting(session.environment()));
     }
 
-    private int runSeated(String... words) {
-        if (words.length > 0 && words[0].equals(CtlCommand.NAME)) {
-            return ctl(List.of(words).subList(1, words.length));
+    private int dispatch(String... args) {
+        if (args.length > 0 && args[0].equals(CtlCommand.NAME)) {
+            return ctl(List.of(args).subList(1, args.length));
         }
-        var line = commandLine(Verbs.neededBy(words));
+        var line = commandLine(LabctlCommands.neededBy(args));
         return line.execute(
-                words.length == 0
+                args.length == 0
                         ? new String[] {"help"}
-                        : VerbFirst.of(line, LegacySpellings.translate(words)));
+                        : ArgumentReorderer.reorder(line, LegacySpellings.translate(args)));
     }
 
-    private int ctl(List<String> words) {
-        var environment = CtlCommand.environment(session, words);
+    private int ctl(List<String> args) {
+        var environment = CtlCommand.environment(session, args);
         return EtcdctlMain.runGuarded(
-                words, CtlCommand.inLab(setting(environment), session, words));
+                args, CtlCommand.inLab(setting(environment), session, args));
     }
 
     /**
  * Updates the lab registry after any command, since even a failed one may change its lab.
  */
-    private int runAndEnrol(CommandLine.ParseResult parsed) {
+    private int runAndRegister(CommandLine.ParseResult parsed) {
         try {
             return new CommandLine.RunLast().execute(parsed);
         } finally {
             for (var mixin : parsed.asCommandLineList().getLast().getMixins().values()) {
                 if (mixin instanceof LabOptions lab) {
-                    lab.enrol();
-                    Messenger.after(parsed.subcommand().commandSpec().name(), isTyped, lab);
+                    lab.updateRegistry();
+                    RoomAgent.afterCommand(parsed.subcommand().commandSpec().name(), isTopLevel, lab);
                 }
             }
         }
     }
 
-    private Setting setting(Map<String, String> environment) {
-        var snapshots = new TurtledSnapshots(Programs.ofThisMachine(environment));
-        return new Setting(
+    private CtlContext setting(Map<String, String> environment) {
+        var snapshots = new TurtledSnapshots(ProgramLocator.ofThisMachine(environment));
+        return new CtlContext(
                 session.streams(),
                 environment,
                 Clock.SYSTEM,
-                AddGuard.NONE,
+                MemberAddGuard.NONE,
                 snapshots,
                 TlsFiles.NONE);
     }
 
-    CommandLine commandLine(List<Class<?>> verbs) {
+    CommandLine commandLine(List<Class<?>> commands) {
         var line = new CommandLine(this);
         // A subcommand's modelTransformer is applied only if it has its own CommandLine.
-        verbs.forEach(verb -> line.addSubcommand(new CommandLine(verb)));
+        commands.forEach(command -> line.addSubcommand(new CommandLine(command)));
         var streams = session.streams();
-        line.setOut(TextWriter.on(streams.out()));
-        line.setErr(TextWriter.on(streams.err()));
-        line.setUsageHelpWidth(Math.max(LEAST_WIDTH, HELP_WIDTH - ownName().surplus()));
+        line.setOut(PrintStreamWriter.on(streams.out()));
+        line.setErr(PrintStreamWriter.on(streams.err()));
+        line.setUsageHelpWidth(Math.max(MIN_WIDTH, HELP_WIDTH - invokedName().extraWidth()));
         line.setColorScheme(
                 CommandLine.Help.defaultColorScheme(
                         session.terminal().colours()
@@ -230,25 +230,25 @@ public final class Labctl implements Session.Source, Caller {
                                 : CommandLine.Help.Ansi.OFF));
         line.getSubcommands().computeIfPresent("exec", (_, exec) -> exec.setStopAtPositional(true));
         line.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
-        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, Verbs::listByTask);
+        line.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, LabctlCommands::listByTask);
         addSharedOptions(line);
-        session.seat().map(Seating::defaults).ifPresent(line::setDefaultValueProvider);
-        line.setExecutionStrategy(this::runAndEnrol);
+        session.seat().map(SeatArguments::defaults).ifPresent(line::setDefaultValueProvider);
+        line.setExecutionStrategy(this::runAndRegister);
         line.setCaseInsensitiveEnumValuesAllowed(true);
-        line.setParameterExceptionHandler((e, _) -> misused(e));
+        line.setParameterExceptionHandler((e, _) -> usageError(e));
         line.setExecutionExceptionHandler((e, _, _) -> failed(e));
         return line;
     }
 
-    private static void addSharedOptions(CommandLine verb) {
-        verb.getSubcommands().values().forEach(Labctl::addSharedOptions);
-        if (verb.getCommandSpec().findOption("--lab") != null) {
-            verb.getCommandSpec().addOption(Seating.option());
+    private static void addSharedOptions(CommandLine command) {
+        command.getSubcommands().values().forEach(Labctl::addSharedOptions);
+        if (command.getCommandSpec().findOption("--lab") != null) {
+            command.getCommandSpec().addOption(SeatArguments.option());
         }
-        if (verb.getCommandSpec().findOption("-h") != null) {
+        if (command.getCommandSpec().findOption("-h") != null) {
             return; // "help" has its own
         }
-        verb.getCommandSpec()
+        command.getCommandSpec()
                 .addOption(
                         CommandLine.Model.OptionSpec.builder("-h", "--help")
                                 .usageHelp(true)
@@ -256,8 +256,8 @@ public final class Labctl implements Session.Source, Caller {
                                 .build());
     }
 
-    private int misused(ParameterException e) {
-        new Misused(e).lines().forEach(session.streams().err()::println);
+    private int usageError(ParameterException e) {
+        new UsageErrorHandler(e).lines().forEach(session.streams().err()::println);
         return ExitCodes.USAGE;
     }
 
@@ -266,9 +266,9 @@ public final class Labctl implements Session.Source, Caller {
             return ExitCodes.INTERRUPTED; // the Ctrl-C handler has printed the message
         }
         var err = session.streams().err();
-        var complaint = Complaint.about(e);
-        complaint.forEach(line -> err.println("labctl: " + line));
-        if (complaint.isEmpty()) {
+        var messages = ErrorPrinter.lines(e);
+        messages.forEach(line -> err.println("labctl: " + line));
+        if (messages.isEmpty()) {
             e.printStackTrace(err);
         }
         return ExitCodes.of(e);

@@ -30,7 +30,7 @@ final class LegacySpellings {
     static String[] translate(String... args) {
         int at = 0;
         while (at < args.length && (args[at].startsWith("--") || args[at].equals("help"))) {
-            at += VerbFirst.OF_THE_LAB.contains(args[at]) ? 2 : 1;
+            at += ArgumentReorderer.LAB_OPTIONS.contains(args[at]) ? 2 : 1;
         }
         var result = args.clone();
         for (int i = at + 1; i < args.length && !args[i].equals("--"); i++) {

@@ -3,30 +3,30 @@ package turtlelab.labctl.cli;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.ctl.setting.Snapshots;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.ctl.setting.SnapshotRunner;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * An adapter that runs snapshot commands through this machine's turtled.
  */
-record TurtledSnapshots(Programs programs) implements Snapshots {
+record TurtledSnapshots(ProgramLocator programLocator) implements SnapshotRunner {
 
-    private static final Duration LIMIT = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
 
     @Override
-    public Told run(List<String> words) {
+    public Result run(List<String> args) {
         try {
-            var command = new ArrayList<>(List.of(programs.daemon(Engine.TURTLED).toString()));
+            var command = new ArrayList<>(List.of(programLocator.daemon(Engine.TURTLED).toString()));
             command.add("snapshot");
-            command.addAll(words);
-            var output = new LocalShell(LIMIT).run(Command.of(command));
-            return new Told(output.succeeded(), output.out(), output.err());
-        } catch (LabFailure e) { // there is no turtled, or it hangs
-            return new Told(false, "", "Error: " + e.getMessage());
+            command.addAll(args);
+            var output = new LocalShell(TIMEOUT).run(ShellCommand.of(command));
+            return new Result(output.succeeded(), output.out(), output.err());
+        } catch (LabException e) { // there is no turtled, or it hangs
+            return new Result(false, "", "Error: " + e.getMessage());
         }
     }
 }

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl version}. */
 @Command(
@@ -18,7 +18,7 @@ final class VersionCommand implements Runnable {
  */
     private static final String UNPACKED = "development";
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Override
     public void run() {

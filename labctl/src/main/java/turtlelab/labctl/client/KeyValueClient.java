@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A client that puts and gets text on one node through the v3 JSON gateway. A put that returns {@link Answer.Missing} may still have been applied, or may be applied later.
+ * A client that puts and gets text on one node through the v3 JSON gateway. A put that returns {@link NodeResult.Failure} may still have been applied, or may be applied later.
  */
 public final class KeyValueClient {
 
@@ -34,17 +34,17 @@ public final class KeyValueClient {
     /**
  * Puts a value, and returns the revision.
  */
-    public Answer<Long> put(String key, String value) {
+    public NodeResult<Long> put(String key, String value) {
         return node.call(
                 "/v3/kv/put",
                 Map.of("key", encoded(key), "value", encoded(value)),
-                answer -> answer.path("header").path("revision").asLong());
+                response -> response.path("header").path("revision").asLong());
     }
 
     /**
  * Gets a value; empty if the key does not exist.
  */
-    public Answer<Optional<String>> get(String key, Consistency consistency) {
+    public NodeResult<Optional<String>> get(String key, Consistency consistency) {
         return node.call(
                 "/v3/kv/range",
                 Map.of(
@@ -56,22 +56,22 @@ public final class KeyValueClient {
     }
 
     /** Gets all keys with their values, by one linearizable read. */
-    public Answer<Map<String, String>> getAll() {
+    public NodeResult<Map<String, String>> getAll() {
         var all = encoded("\0");
         return node.call(
                 "/v3/kv/range", Map.of("key", all, "range_end", all), KeyValueClient::pairs);
     }
 
-    private static Map<String, String> pairs(JsonNode answer) {
+    private static Map<String, String> pairs(JsonNode response) {
         var pairs = new HashMap<String, String>();
-        for (var pair : answer.path("kvs")) {
+        for (var pair : response.path("kvs")) {
             pairs.put(decoded(pair.path("key").asText()), decoded(pair.path("value").asText()));
         }
         return pairs;
     }
 
-    private static Optional<String> firstValue(JsonNode answer) {
-        var found = answer.path("kvs").path(0);
+    private static Optional<String> firstValue(JsonNode response) {
+        var found = response.path("kvs").path(0);
         return found.isMissingNode()
                 ? Optional.empty()
                 : Optional.of(decoded(found.path("value").asText()));

@@ -18,10 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.StreamSupport;
-import turtlelab.ctl.client.Member;
-import turtlelab.join.base.Reason;
+import turtlelab.ctl.client.V2MemberInfo;
+import turtlelab.join.base.IoErrors;
 import turtlelab.join.tls.Tls;
-import turtlelab.join.tls.TlsTrouble;
+import turtlelab.join.tls.TlsErrors;
 
 /**
  * An HTTP client of one node, with a timeout and no failover. Works with turtled and etcd 3.4. Thread-safe.
@@ -34,26 +34,26 @@ public final class NodeClient {
 
     private final HttpClient http;
     private final String url;
-    private final Duration limit;
+    private final Duration timeout;
     private final String login;
 
     /**
  * A client of the node with this client URL.
  * @param http shared by all clients of a program; see {@link #transport}
- * @param limit the timeout of each request
+ * @param timeout the timeout of each request
  */
-    public NodeClient(HttpClient http, String url, Duration limit) {
-        this(http, url, limit, "");
+    public NodeClient(HttpClient http, String url, Duration timeout) {
+        this(http, url, timeout, "");
     }
 
     /**
  * A client that logs in with {@code USER:PASSWORD} when the node requires a user.
  */
-    public NodeClient(HttpClient http, String url, Duration limit, String login) {
+    public NodeClient(HttpClient http, String url, Duration timeout, String login) {
         this.login = login;
         this.http = http;
         this.url = url;
-        this.limit = limit;
+        this.timeout = timeout;
     }
 
     /**
@@ -82,16 +82,16 @@ public final class NodeClient {
     /**
  * Prometheus text with the named metric; etcd also returns all others.
  */
-    public Answer<String> metrics(String name) {
+    public NodeResult<String> metrics(String name) {
         var request = request("/metrics?name%5B%5D=" + name).GET();
-        return ask(request, response -> new Answer.Given<>(response.body()));
+        return send(request, response -> new NodeResult.Success<>(response.body()));
     }
 
     /**
  * The v2 API's response for this key, which begins with a slash.
  */
-    public Answer<JsonNode> v2(String key) {
-        return ask(request("/v2/keys" + key).GET(), expecting(OK, json -> json));
+    public NodeResult<JsonNode> v2(String key) {
+        return send(request("/v2/keys" + key).GET(), expecting(OK, json -> json));
     }
 
     /**
@@ -99,29 +99,29 @@ public final class NodeClient {
  */
     InputStream stream(String path, Map<String, ?> body) throws IOException, InterruptedException {
         var request = post(path, body);
-        token().found().ifPresent(token -> request.header("Authorization", token));
+        token().toOptional().ifPresent(token -> request.header("Authorization", token));
         return http.send(request.build(), BodyHandlers.ofInputStream()).body();
     }
 
     /**
  * Why the node cannot serve a linearizable read, according to {@code /health}; empty if it can.
  */
-    public Answer<String> complaint() {
-        return complaint("");
+    public NodeResult<String> healthError() {
+        return healthError("");
     }
 
     /**
  * The health error, ignoring NOSPACE: a full node still serves reads and takes part in Raft.
  */
-    public Answer<String> complaintButOfSpace() {
-        return complaint("?exclude=NOSPACE");
+    public NodeResult<String> healthErrorIgnoringSpace() {
+        return healthError("?exclude=NOSPACE");
     }
 
-    private Answer<String> complaint(String question) {
-        return ask(
-                request("/health" + question).GET(),
+    private NodeResult<String> healthError(String query) {
+        return send(
+                request("/health" + query).GET(),
                 response ->
-                        new Answer.Given<>(
+                        new NodeResult.Success<>(
                                 read(response.body()).path("health").asBoolean(false)
                                         ? ""
                                         : "it says it is not healthy: " + response.body().strip()));
@@ -130,26 +130,26 @@ public final class NodeClient {
     /**
  * Succeeds only if the node can serve a linearizable read.
  */
-    public Answer<Boolean> health() {
-        return switch (complaint()) {
-            case Answer.Given<String>(var words) when words.isEmpty() -> new Answer.Given<>(true);
-            case Answer.Given<String>(var words) -> new Answer.Missing<>(words);
-            case Answer.Missing<String>(var why) -> new Answer.Missing<>(why);
+    public NodeResult<Boolean> health() {
+        return switch (healthError()) {
+            case NodeResult.Success<String>(var error) when error.isEmpty() -> new NodeResult.Success<>(true);
+            case NodeResult.Success<String>(var error) -> new NodeResult.Failure<>(error);
+            case NodeResult.Failure<String>(var why) -> new NodeResult.Failure<>(why);
         };
     }
 
     /** Its role, term and indexes; needs no user. */
-    public Answer<NodeStatus> status() {
-        var answer =
-                ask(post("/v3/maintenance/status", Map.of()), expecting(OK, NodeClient::status));
-        return wantsAUser(answer)
-                ? ask(request("/debug/vars").GET(), expecting(OK, NodeClient::openStatus))
-                : answer;
+    public NodeResult<NodeStatus> status() {
+        var result =
+                send(post("/v3/maintenance/status", Map.of()), expecting(OK, NodeClient::status));
+        return needsLogin(result)
+                ? send(request("/debug/vars").GET(), expecting(OK, NodeClient::debugStatus))
+                : result;
     }
 
     /** The cluster's members as this node knows them, by ascending ID. */
-    public Answer<List<Member>> members() {
-        var answer =
+    public NodeResult<List<V2MemberInfo>> members() {
+        var result =
                 call(
                         "/v3/cluster/member/list",
                         Map.of(),
@@ -158,27 +158,27 @@ public final class NodeClient {
                                         .valueStream()
                                         .map(NodeClient::v3Member)
                                         .toList());
-        if (answer.found().isPresent()) {
-            return answer;
+        if (result.toOptional().isPresent()) {
+            return result;
         }
         // Where v2 is on, it also serves learners and callers without credentials.
-        var v2 = ask(request("/v2/members").GET(), expecting(OK, NodeClient::members));
-        return v2.found().isPresent() ? v2 : answer;
+        var v2 = send(request("/v2/members").GET(), expecting(OK, NodeClient::members));
+        return v2.toOptional().isPresent() ? v2 : result;
     }
 
     /** Adds a voting member with this peer URL; the cluster counts it from now on. */
-    public Answer<Member> addMember(String peerUrl) {
+    public NodeResult<V2MemberInfo> addMember(String peerUrl) {
         return add(peerUrl, false);
     }
 
     /**
  * Adds a learner, which does not change the quorum.
  */
-    public Answer<Member> addLearner(String peerUrl) {
+    public NodeResult<V2MemberInfo> addLearner(String peerUrl) {
         return add(peerUrl, true);
     }
 
-    private Answer<Member> add(String peerUrl, boolean learner) {
+    private NodeResult<V2MemberInfo> add(String peerUrl, boolean learner) {
         return call(
                 "/v3/cluster/member/add",
                 Map.of("peerURLs", List.of(peerUrl), "isLearner", learner),
@@ -188,7 +188,7 @@ public final class NodeClient {
     /**
  * Promotes a learner to voter; rejected until it has caught up.
  */
-    public Answer<Boolean> promoteMember(String id) {
+    public NodeResult<Boolean> promoteMember(String id) {
         var number = decimal(id);
         return call("/v3/cluster/member/promote", Map.of("ID", number), _ -> true);
     }
@@ -196,7 +196,7 @@ public final class NodeClient {
     /**
  * The members that are learners.
  */
-    public Answer<List<Member>> learners() {
+    public NodeResult<List<V2MemberInfo>> learners() {
         return call(
                 "/v3/cluster/member/list",
                 Map.of(),
@@ -210,14 +210,14 @@ public final class NodeClient {
     /**
  * Removes a member permanently.
  */
-    public Answer<Boolean> removeMember(String id) {
+    public NodeResult<Boolean> removeMember(String id) {
         return call("/v3/cluster/member/remove", Map.of("ID", decimal(id)), _ -> true);
     }
 
     /**
  * Disarms a member's CORRUPT alarm; ID 0 selects an alarm without a member.
  */
-    public Answer<Boolean> disarmCorrupt(String id) {
+    public NodeResult<Boolean> disarmCorrupt(String id) {
         var number = decimal(id);
         return call(
                 "/v3/maintenance/alarm",
@@ -226,32 +226,32 @@ public final class NodeClient {
     }
 
     /** Calls the v3 JSON gateway. */
-    public <T> Answer<T> call(String path, Map<String, ?> body, Function<JsonNode, T> reader) {
-        var answer = ask(post(path, body), expecting(OK, reader));
-        if (!wantsAUser(answer)) {
-            return answer;
+    public <T> NodeResult<T> call(String path, Map<String, ?> body, Function<JsonNode, T> reader) {
+        var result = send(post(path, body), expecting(OK, reader));
+        if (!needsLogin(result)) {
+            return result;
         }
         return switch (token()) {
-            case Answer.Given<String>(var token) ->
-                    ask(post(path, body).header("Authorization", token), expecting(OK, reader));
-            case Answer.Missing<String>(var why) -> new Answer.Missing<>(why);
+            case NodeResult.Success<String>(var token) ->
+                    send(post(path, body).header("Authorization", token), expecting(OK, reader));
+            case NodeResult.Failure<String>(var why) -> new NodeResult.Failure<>(why);
         };
     }
 
     /** Logs in. */
-    public Answer<String> token() {
+    public NodeResult<String> token() {
         var parts = login.split(":", 2);
         return parts.length < 2
-                ? new Answer.Missing<>("authentication is on: export ETCDCTL_USER=root:PASSWORD")
-                : ask(
+                ? new NodeResult.Failure<>("authentication is on: export ETCDCTL_USER=root:PASSWORD")
+                : send(
                         post(
                                 "/v3/auth/authenticate",
                                 Map.of("name", parts[0], "password", parts[1])),
                         expecting(OK, json -> json.path("token").asText()));
     }
 
-    private static boolean wantsAUser(Answer<?> answer) {
-        return answer instanceof Answer.Missing<?>(var why) && why.contains(NO_USER);
+    private static boolean needsLogin(NodeResult<?> result) {
+        return result instanceof NodeResult.Failure<?>(var why) && why.contains(NO_USER);
     }
 
     private HttpRequest.Builder post(String path, Map<String, ?> body) {
@@ -263,37 +263,37 @@ public final class NodeClient {
     }
 
     private HttpRequest.Builder request(String path) {
-        return HttpRequest.newBuilder(URI.create(url + path)).timeout(limit);
+        return HttpRequest.newBuilder(URI.create(url + path)).timeout(timeout);
     }
 
-    private <T> Answer<T> ask(
-            HttpRequest.Builder request, Function<HttpResponse<String>, Answer<T>> reader) {
+    private <T> NodeResult<T> send(
+            HttpRequest.Builder request, Function<HttpResponse<String>, NodeResult<T>> reader) {
         try {
             return reader.apply(http.send(request.build(), BodyHandlers.ofString()));
         } catch (ConnectException _) {
-            return new Answer.Missing<>("connection to " + url + " refused");
+            return new NodeResult.Failure<>("connection to " + url + " refused");
         } catch (HttpTimeoutException _) {
-            return new Answer.Missing<>(
-                    "no answer from %s within %.1f s".formatted(url, limit.toMillis() / 1000.0));
+            return new NodeResult.Failure<>(
+                    "no answer from %s within %.1f s".formatted(url, timeout.toMillis() / 1000.0));
         } catch (IOException e) {
             // A forwarded port accepts the connection even when no daemon listens behind it.
             var reason =
-                    Reason.of(e).contains("received no bytes")
+                    IoErrors.describe(e).contains("received no bytes")
                             ? "connection closed without a response"
-                            : Reason.of(e);
-            return new Answer.Missing<>(url + ": " + TlsTrouble.in(e).orElse(reason));
+                            : IoErrors.describe(e);
+            return new NodeResult.Failure<>(url + ": " + TlsErrors.describe(e).orElse(reason));
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
-            return new Answer.Missing<>("interrupted");
+            return new NodeResult.Failure<>("interrupted");
         }
     }
 
-    private <T> Function<HttpResponse<String>, Answer<T>> expecting(
+    private <T> Function<HttpResponse<String>, NodeResult<T>> expecting(
             int code, Function<JsonNode, T> reader) {
         return response ->
                 response.statusCode() == code
-                        ? new Answer.Given<>(reader.apply(read(response.body())))
-                        : new Answer.Missing<>(
+                        ? new NodeResult.Success<>(reader.apply(read(response.body())))
+                        : new NodeResult.Failure<>(
                                 "%s answered %d: %s"
                                         .formatted(
                                                 url,
@@ -324,7 +324,7 @@ public final class NodeClient {
                 texts(json.path("errors")).stream().anyMatch(it -> it.contains("alarm:NOSPACE")));
     }
 
-    private static NodeStatus openStatus(JsonNode vars) {
+    private static NodeStatus debugStatus(JsonNode vars) {
         var raft = vars.path("raft.status");
         var own = vars.path("turtled");
         var id = raft.path("id").asText("0");
@@ -357,22 +357,22 @@ public final class NodeClient {
         return json.isMissingNode() ? 0 : Long.parseUnsignedLong(json.asText());
     }
 
-    private static List<Member> members(JsonNode json) {
+    private static List<V2MemberInfo> members(JsonNode json) {
         return StreamSupport.stream(json.path("members").spliterator(), false)
                 .map(NodeClient::member)
                 .toList();
     }
 
-    private static Member member(JsonNode json) {
-        return new Member(
+    private static V2MemberInfo member(JsonNode json) {
+        return new V2MemberInfo(
                 json.path("id").asText(),
                 json.path("name").asText(),
                 texts(json.path("peerURLs")),
                 texts(json.path("clientURLs")));
     }
 
-    private static Member v3Member(JsonNode json) {
-        return new Member(
+    private static V2MemberInfo v3Member(JsonNode json) {
+        return new V2MemberInfo(
                 Long.toHexString(number(json.path("ID"))),
                 json.path("name").asText(),
                 texts(json.path("peerURLs")),

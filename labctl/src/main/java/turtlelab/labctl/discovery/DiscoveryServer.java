@@ -10,7 +10,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Clock;
 
 /**
@@ -45,15 +45,15 @@ public final class DiscoveryServer implements AutoCloseable {
     public static DiscoveryServer open(
             InetSocketAddress address,
             String advertised,
-            Tokens tokens,
+            DiscoveryTokenStore tokens,
             Faults faults,
             Clock time) {
         HttpServer server;
         try {
             server = HttpServer.create(address, BACKLOG);
         } catch (IOException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "cannot listen on %s:%d (%s): choose another address with --listen"
                             .formatted(address.getHostString(), address.getPort(), e.getMessage()),
                     e);
@@ -69,10 +69,10 @@ public final class DiscoveryServer implements AutoCloseable {
                         : advertised.replaceAll("/+$", "");
         var threads = Executors.newVirtualThreadPerTaskExecutor();
         server.setExecutor(threads);
-        var requests = new DiscoveryRequests(tokens, url);
+        var routes = new DiscoveryServiceRoutes(tokens, url);
         var number = new AtomicLong();
         server.createContext(
-                "/", exchange -> serve(exchange, requests, faults, number.incrementAndGet(), time));
+                "/", exchange -> serve(exchange, routes, faults, number.incrementAndGet(), time));
         server.start();
         return new DiscoveryServer(server, threads, url);
     }
@@ -86,7 +86,7 @@ public final class DiscoveryServer implements AutoCloseable {
 
     private static void serve(
             HttpExchange exchange,
-            DiscoveryRequests requests,
+            DiscoveryServiceRoutes routes,
             Faults faults,
             long number,
             Clock time)
@@ -97,15 +97,15 @@ public final class DiscoveryServer implements AutoCloseable {
             }
             var answer =
                     faults.failEvery() > 0 && number % faults.failEvery() == 0
-                            ? DiscoveryRequests.Answer.text(500, "injected failure\n")
-                            : requests.answer(exchange);
+                            ? DiscoveryServiceRoutes.Response.text(500, "injected failure\n")
+                            : routes.handle(exchange);
             send(exchange, answer);
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt(); // The server is shutting down; drop the connection.
         }
     }
 
-    private static void send(HttpExchange exchange, DiscoveryRequests.Answer answer)
+    private static void send(HttpExchange exchange, DiscoveryServiceRoutes.Response answer)
             throws IOException {
         var headers = exchange.getResponseHeaders();
         headers.set("Content-Type", answer.type());

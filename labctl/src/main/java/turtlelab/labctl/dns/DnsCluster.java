@@ -8,57 +8,57 @@ import java.util.Map;
 import java.util.Optional;
 import org.xbill.DNS.Record;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.srv.Dns;
-import turtlelab.labctl.dns.provider.Provider;
-import turtlelab.labctl.lab.Bootstrap;
+import turtlelab.labctl.dns.provider.DnsProvider;
+import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.AwaitHealthy;
-import turtlelab.labctl.lab.action.Down;
-import turtlelab.labctl.lab.action.Start;
-import turtlelab.labctl.lab.look.Health;
-import turtlelab.labctl.lab.look.Look;
-import turtlelab.labctl.lab.room.Room;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.action.HealthWaiter;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.look.NodeHealth;
+import turtlelab.labctl.lab.look.LabStatus;
+import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * A cluster that bootstraps by DNS discovery. Each node is created and gets its three records; the daemons start together once every node's resolver sees all records. A failed step is rolled back, records first.
  */
 public final class DnsCluster {
-    private static final Duration LEAVING = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     private final LiveLab lab;
-    private final Provider provider;
+    private final DnsProvider provider;
     private final Domain domain;
-    private final Progress progress;
+    private final ProgressReporter progress;
 
     /**
  * The domain.
  * @param server the name server that nodes query; "system" for their machine's
  */
-    public record Domain(String name, String server, long ttlSeconds, View view) {
+    public record Domain(String name, String server, long ttlSeconds, ResolverFactory resolvers) {
         /**
  * A factory for the resolver as seen from an address.
  */
-        public interface View {
+        public interface ResolverFactory {
             Dns from(Optional<String> address);
         }
     }
 
     /**
  * Options for creating the cluster.
- * @param dnsLimit timeout for DNS to be ready
- * @param startLimit timeout for the cluster to be healthy
+ * @param dnsTimeout timeout for DNS to be ready
+ * @param startTimeout timeout for the cluster to be healthy
  * @param oneByOne provoke a split bootstrap: start each node before the next is published
  * @param rollback remove what was created if a step fails
  */
     public record Plan(
-            Duration dnsLimit, Duration startLimit, boolean oneByOne, boolean rollback) {}
+            Duration dnsTimeout, Duration startTimeout, boolean oneByOne, boolean rollback) {}
 
-    public DnsCluster(LiveLab lab, Provider provider, Domain domain, Progress progress) {
+    public DnsCluster(LiveLab lab, DnsProvider provider, Domain domain, ProgressReporter progress) {
         this.lab = lab;
         this.provider = provider;
         this.domain = domain;
@@ -67,15 +67,15 @@ public final class DnsCluster {
 
     /**
  * Creates and starts the cluster.
- * @throws LabFailure also if this machine lacks resources for the nodes or the domain is not empty; nothing is created then
+ * @throws LabException also if this machine lacks resources for the nodes or the domain is not empty; nothing is created then
  */
     public void create(Plan plan) throws InterruptedException {
-        new Room(lab).check(lab.lab().nodes());
-        new Forerunners(provider, publication()).checkNone();
+        new LabPreflight(lab).check(lab.lab().nodes());
+        new StaleRecords(provider, publication()).checkNone();
         try {
             lab.prepare(progress::note);
             lab.folder().record(lab.lab());
-            publication().keep(lab);
+            publication().save(lab);
             lab.create(lab.lab().nodes(), progress::note);
             if (plan.oneByOne()) {
                 startOneByOne(plan);
@@ -92,8 +92,8 @@ public final class DnsCluster {
         }
     }
 
-    private Publication publication() {
-        return new Publication(domain.name(), domain.server());
+    private DnsRegistration publication() {
+        return new DnsRegistration(domain.name(), domain.server());
     }
 
     private void startTogether(Plan plan) throws InterruptedException {
@@ -102,16 +102,16 @@ public final class DnsCluster {
             lab.provision(node, bootstrap(node, nodes.size()));
             publish(node);
         }
-        var observers = new ArrayList<AwaitRecords.Observer>();
+        var observers = new ArrayList<DnsReadinessCheck.Observer>();
         for (var node : nodes) {
-            var address = Optional.of(lab.driver().place(node).address());
-            observers.add(new AwaitRecords.Observer(node.name(), domain.view().from(address)));
+            var address = Optional.of(lab.driver().location(node).address());
+            observers.add(new DnsReadinessCheck.Observer(node.name(), domain.resolvers().from(address)));
         }
         var pause = Duration.ofSeconds(Math.min(5, domain.ttlSeconds()));
-        new AwaitRecords(domain.name(), nodes.size(), lab.time())
-                .run(observers, new AwaitRecords.Patience(plan.dnsLimit(), pause), progress::note);
+        new DnsReadinessCheck(domain.name(), nodes.size(), lab.time())
+                .run(observers, new DnsReadinessCheck.Polling(plan.dnsTimeout(), pause), progress::note);
         progress.note("every node's resolver sees all %d of them".formatted(nodes.size()));
-        new Start(lab, progress, plan.startLimit()).run(nodes);
+        new StartAction(lab, progress, plan.startTimeout()).run(nodes);
     }
 
     /**
@@ -127,9 +127,9 @@ public final class DnsCluster {
             lab.launch(node);
             progress.stage(node.name(), "started before the next one is published");
             if (node.equals(nodes.getFirst())) {
-                new AwaitHealthy(lab, progress, plan.startLimit()).of(List.of(node));
+                new HealthWaiter(lab, progress, plan.startTimeout()).await(List.of(node));
             } else {
-                awaitAnswer(node, plan.startLimit());
+                awaitReachable(node, plan.startTimeout());
             }
         }
     }
@@ -137,15 +137,15 @@ public final class DnsCluster {
     /**
  * The node never becomes healthy, but the split can only be diagnosed once it responds.
  */
-    private void awaitAnswer(NodeSpec node, Duration limit) throws InterruptedException {
-        var deadline = Deadline.in(limit, lab.time());
-        while (Look.atWords(lab, List.of(node)).reports().stream()
-                .anyMatch(it -> it.health() == Health.UNREACHABLE)) {
+    private void awaitReachable(NodeSpec node, Duration timeout) throws InterruptedException {
+        var deadline = Deadline.in(timeout, lab.time());
+        while (LabStatus.probeHealth(lab, List.of(node)).reports().stream()
+                .anyMatch(it -> it.health() == NodeHealth.UNREACHABLE)) {
             if (deadline.isOver()) {
                 progress.note("%s does not respond: see `labctl logs`".formatted(node.name()));
                 return;
             }
-            lab.time().pause(PAUSE);
+            lab.time().pause(POLL_INTERVAL);
         }
         progress.stage(node.name(), "answers");
     }
@@ -157,25 +157,25 @@ public final class DnsCluster {
 
     private List<Record> records(NodeSpec node) {
         return new NodeRecords(domain.name(), lab.lab().ports(), domain.ttlSeconds())
-                .of(node.name(), lab.driver().place(node).address());
+                .of(node.name(), lab.driver().location(node).address());
     }
 
-    private Bootstrap bootstrap(NodeSpec node, int expected) {
+    private BootstrapConfig bootstrap(NodeSpec node, int expected) {
         var settings = new HashMap<String, String>();
         settings.put("ETCD_DISCOVERY_SRV", domain.name());
         settings.put(
                 "ETCD_INITIAL_ADVERTISE_PEER_URLS",
                 "http://%s.%s:%d".formatted(node.name(), domain.name(), lab.lab().ports().peer()));
         if (lab.lab().engine() == Engine.TURTLED) {
-            settings.putAll(ours(expected));
+            settings.putAll(turtledSettings(expected));
         }
-        return Bootstrap.finding(settings);
+        return BootstrapConfig.discovery(settings);
     }
 
     /**
  * Settings that only turtled supports.
  */
-    private Map<String, String> ours(int expected) {
+    private Map<String, String> turtledSettings(int expected) {
         var settings = new HashMap<String, String>();
         if (expected > 0) {
             settings.put("ETCD_DISCOVERY_SRV_EXPECT", String.valueOf(expected));
@@ -194,16 +194,16 @@ public final class DnsCluster {
             provider.remove(records(node).reversed());
             progress.stage(node.name(), "unpublished");
         }
-        new Down(lab, progress, LEAVING).run();
+        new DownAction(lab, progress, STOP_TIMEOUT).run();
     }
 
     private void rollBack(Exception failure) throws InterruptedException {
         progress.note("rolling back: " + lab.lab().names());
         try {
             destroy();
-        } catch (LabFailure e) {
+        } catch (LabException e) {
             failure.addSuppressed(e);
-            new Down(lab, progress, LEAVING).run();
+            new DownAction(lab, progress, STOP_TIMEOUT).run();
         }
     }
 }

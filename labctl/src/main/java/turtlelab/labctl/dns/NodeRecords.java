@@ -8,7 +8,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Record;
 import org.xbill.DNS.SRVRecord;
 import org.xbill.DNS.TextParseException;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Ports;
 
 /**
@@ -70,8 +70,8 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
                     ? new AAAARecord(host(node), DClass.IN, ttlSeconds, parsed)
                     : new ARecord(host(node), DClass.IN, ttlSeconds, parsed);
         } catch (IllegalArgumentException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION, "'%s' is not an IP address".formatted(address), e);
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION, "'%s' is not an IP address".formatted(address), e);
         }
     }
 
@@ -94,8 +94,8 @@ public record NodeRecords(String domain, Services services, Ports ports, long tt
         try {
             return Name.fromString(text, Name.root);
         } catch (TextParseException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
                     "'%s' is not a valid DNS name: %s".formatted(text, e.getMessage()),
                     e);
         }

@@ -1,46 +1,46 @@
 package turtlelab.labctl.doctor;
 
 import java.util.List;
-import turtlelab.labctl.cert.Authority;
-import turtlelab.labctl.cert.Inspection;
+import turtlelab.labctl.cert.LabCa;
+import turtlelab.labctl.cert.CertStatus;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.Certify;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.lab.room.Diagnostic;
 
 /**
  * Doctor checks that the certificates of a TLS lab are valid and not about to expire.
  */
 record CertificateChecks(LiveLab lab) {
-    private static final int SOON_DAYS = 14;
+    private static final int EXPIRY_WARNING_DAYS = 14;
 
-    List<Finding> findings() {
+    List<Diagnostic> findings() {
         if (!lab.lab().tls() || !lab.authority().exists()) {
             return List.of();
         }
-        var all = new Certify(lab).inspect();
+        var all = new LabCertificates(lab).inspect();
         var found =
                 all.stream()
-                        .filter(it -> !it.flaw().isEmpty() || it.daysLeft() <= SOON_DAYS)
+                        .filter(it -> !it.defect().isEmpty() || it.daysLeft() <= EXPIRY_WARNING_DAYS)
                         .map(CertificateChecks::finding)
                         .toList();
         return found.isEmpty()
-                ? List.of(Finding.ok("all %d certificates are valid".formatted(all.size())))
+                ? List.of(Diagnostic.ok("all %d certificates are valid".formatted(all.size())))
                 : found;
     }
 
-    private static Finding finding(Inspection it) {
-        var name = it.bearer().name();
-        var cure =
-                it.bearer().equals(Authority.SELF)
+    private static Diagnostic finding(CertStatus it) {
+        var name = it.subject().name();
+        var fix =
+                it.subject().equals(LabCa.SELF)
                         ? "labctl down, then labctl up --tls"
                         : "labctl certs renew " + name;
-        if (it.flaw().isEmpty()) {
-            return Finding.note(
+        if (it.defect().isEmpty()) {
+            return Diagnostic.note(
                     "the certificate %s expires within %d days".formatted(name, it.daysLeft()),
-                    cure);
+                    fix);
         }
-        var what = "the certificate %s is %s".formatted(name, it.flaw());
-        boolean isMeant = it.flaw().equals(Inspection.REVOKED) && it.bearer().hosts().isEmpty();
-        return isMeant ? Finding.note(what, cure) : Finding.problem(what, cure);
+        var what = "the certificate %s is %s".formatted(name, it.defect());
+        boolean isIntended = it.defect().equals(CertStatus.REVOKED) && it.subject().hosts().isEmpty();
+        return isIntended ? Diagnostic.note(what, fix) : Diagnostic.problem(what, fix);
     }
 }

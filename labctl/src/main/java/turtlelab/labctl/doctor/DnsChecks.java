@@ -5,20 +5,20 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.DnsJava;
-import turtlelab.labctl.dns.Behind;
+import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.labctl.dns.DnsConsistencyCheck;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.room.Diagnostic;
 
 /**
  * Doctor checks that a lab with DNS discovery bootstrapped as a single cluster.
  */
 record DnsChecks(LiveLab lab) {
-    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    List<Finding> findings() {
+    List<Diagnostic> findings() {
         var first = lab.lab().nodes().getFirst();
-        if (lab.folder().raised().isEmpty() || !lab.isProvisioned(first)) {
+        if (lab.folder().recorded().isEmpty() || !lab.isProvisioned(first)) {
             return List.of();
         }
         var settings = lab.conf(first).settings();
@@ -28,12 +28,12 @@ record DnsChecks(LiveLab lab) {
         }
         try {
             var dns = dns(settings.getOrDefault("ETCD_DNS_SERVER", ""));
-            var findings = new ArrayList<Finding>();
-            for (var remark : new Behind(domain, dns, LIMIT).look()) {
+            var findings = new ArrayList<Diagnostic>();
+            for (var result : new DnsConsistencyCheck(domain, dns, TIMEOUT).run()) {
                 findings.add(
-                        remark.problem()
-                                ? Finding.problem(remark.text(), remark.cure())
-                                : Finding.ok(remark.text()));
+                        result.problem()
+                                ? Diagnostic.problem(result.text(), result.cure())
+                                : Diagnostic.ok(result.text()));
             }
             return findings;
         } catch (InterruptedException _) {
@@ -44,7 +44,7 @@ record DnsChecks(LiveLab lab) {
 
     private static Dns dns(String server) {
         return server.isEmpty()
-                ? DnsJava.ofThisMachine()
-                : DnsJava.at(DnsJava.server(server), Optional.empty(), LIMIT);
+                ? DnsJavaResolver.system()
+                : DnsJavaResolver.at(DnsJavaResolver.server(server), Optional.empty(), TIMEOUT);
     }
 }

@@ -5,21 +5,21 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.room.Diagnostic;
 
 /**
  * A runner of all read-only checks of a lab and its machine.
  */
-public record Doctor(LiveLab lab, Programs programs, Map<String, String> environment) {
+public record Doctor(LiveLab lab, ProgramLocator programLocator, Map<String, String> environment) {
 
     /**
  * Returns the findings in the order of the checks.
  */
-    public List<Finding> examine() {
-        var findings = new ArrayList<Finding>();
+    public List<Diagnostic> examine() {
+        var findings = new ArrayList<Diagnostic>();
         findings.addAll(new MachineChecks(lab).findings());
-        findings.addAll(new ProgramChecks(lab.lab().engine(), programs).findings());
+        findings.addAll(new ProgramChecks(lab.lab().engine(), programLocator).findings());
         findings.addAll(new DriverChecks(lab, environment).findings());
         findings.addAll(new VmChecks(lab, environment, Path.of("/")).findings());
         findings.addAll(new CertificateChecks(lab).findings());

@@ -10,25 +10,25 @@ import java.util.Optional;
 import turtlelab.drivers.Drivers;
 import turtlelab.drivers.local.LocalDriver;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.room.Diagnostic;
 
 /**
  * Doctor checks that the driver's prerequisites are met and its network is free.
  */
 record DriverChecks(LiveLab lab, Map<String, String> environment) {
 
-    List<Finding> findings() {
+    List<Diagnostic> findings() {
         var driver = lab.lab().driver();
         if (driver.equals(LocalDriver.NAME)) {
             return List.of();
         }
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<Diagnostic>();
         findings.add(
-                Drivers.lacking(driver, environment)
+                Drivers.unmetRequirement(driver, environment)
                         .map(lacking -> split(driver, lacking))
                         .orElseGet(
-                                () -> Finding.ok("driver " + driver + ": its programs are installed")));
-        if (lab.folder().raised().isEmpty() && !lab.driver().findsNodes()) {
+                                () -> Diagnostic.ok("driver " + driver + ": its programs are installed")));
+        if (lab.folder().recorded().isEmpty() && !lab.driver().hasExternalNodes()) {
             findings.add(network());
         }
         return findings;
@@ -37,31 +37,31 @@ record DriverChecks(LiveLab lab, Map<String, String> environment) {
     /**
  * Drivers report in the form "problem: fix".
  */
-    private static Finding split(String driver, String lacking) {
+    private static Diagnostic split(String driver, String lacking) {
         int colon = lacking.lastIndexOf(": ");
         return colon < 0
-                ? Finding.problem("driver %s: %s".formatted(driver, lacking), "--driver local")
-                : Finding.problem(
+                ? Diagnostic.problem("driver %s: %s".formatted(driver, lacking), "--driver local")
+                : Diagnostic.problem(
                         "driver %s: %s".formatted(driver, lacking.substring(0, colon)),
                         lacking.substring(colon + 2));
     }
 
-    private Finding network() {
+    private Diagnostic network() {
         var first = lab.lab().nodes().getFirst().vm();
         var prefix = first.substring(0, first.lastIndexOf('.') + 1);
         var what = "network %s0/24".formatted(prefix);
-        return linkOn(prefix)
+        return interfaceOn(prefix)
                 .map(
                         link ->
-                                Finding.problem(
+                                Diagnostic.problem(
                                         "%s: already in use by interface %s"
                                                 .formatted(what, link),
                                         "take down the lab that has it, or choose other vm"
                                                 + " addresses in lab.yaml"))
-                .orElseGet(() -> Finding.ok(what + " is free"));
+                .orElseGet(() -> Diagnostic.ok(what + " is free"));
     }
 
-    private static Optional<String> linkOn(String prefix) {
+    private static Optional<String> interfaceOn(String prefix) {
         try {
             return Collections.list(NetworkInterface.getNetworkInterfaces()).stream()
                     .filter(

@@ -4,52 +4,52 @@ import java.nio.file.Path;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Addresses;
-import turtlelab.labctl.lab.room.Finding;
-import turtlelab.labctl.lab.room.Labelled;
-import turtlelab.labctl.lab.room.Supplies;
+import turtlelab.labctl.lab.room.AddressCheck;
+import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.room.ProcFields;
+import turtlelab.labctl.lab.room.ResourceCheck;
 
 /**
  * Doctor checks of the host's Java version, disk, memory and file descriptors.
  */
 record MachineChecks(LiveLab lab) {
 
-    private static final int LEAST_JAVA = 25;
-    private static final long LEAST_FILES = 1024;
+    private static final int MIN_JAVA = 25;
+    private static final long MIN_FILES = 1024;
 
-    List<Finding> findings() {
-        var supplies = new Supplies(lab);
+    List<Diagnostic> findings() {
+        var resources = new ResourceCheck(lab);
         var nodes = lab.lab().nodes();
         int idle = (int) nodes.stream().filter(node -> !runsHere(node)).count();
-        var memory = supplies.memory(idle, nodes.size());
-        return List.of(java(), supplies.disk(idle), memory, files());
+        var memory = resources.memory(idle, nodes.size());
+        return List.of(java(), resources.disk(idle), memory, files());
     }
 
     /**
  * A running node already holds its resources.
  */
     private boolean runsHere(NodeSpec node) {
-        return new Addresses(lab).isHere(node) && lab.process(node).isPresent();
+        return new AddressCheck(lab).isLocal(node) && lab.process(node).isPresent();
     }
 
-    private static Finding java() {
+    private static Diagnostic java() {
         var version = Runtime.version();
-        return version.feature() >= LEAST_JAVA
-                ? Finding.ok("Java " + version)
-                : Finding.problem(
+        return version.feature() >= MIN_JAVA
+                ? Diagnostic.ok("Java " + version)
+                : Diagnostic.problem(
                         "Java " + version + " is too old",
                         "install Java %d, or point TURTLE_JAVA_HOME at it"
-                                .formatted(LEAST_JAVA));
+                                .formatted(MIN_JAVA));
     }
 
-    private static Finding files() {
-        var limit = Labelled.number(Path.of("/proc/self/limits"), "Max open files");
+    private static Diagnostic files() {
+        var limit = ProcFields.number(Path.of("/proc/self/limits"), "Max open files");
         if (limit.isEmpty()) {
-            return Finding.ok("open files: no limit known");
+            return Diagnostic.ok("open files: no limit known");
         }
         var what = "open files: %d per process".formatted(limit.getAsLong());
-        return limit.getAsLong() >= LEAST_FILES
-                ? Finding.ok(what)
-                : Finding.problem(what, "raise it: ulimit -n " + LEAST_FILES);
+        return limit.getAsLong() >= MIN_FILES
+                ? Diagnostic.ok(what)
+                : Diagnostic.problem(what, "raise it: ulimit -n " + MIN_FILES);
     }
 }

@@ -4,27 +4,27 @@ import java.util.ArrayList;
 import java.util.List;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.look.LabStatus;
 import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.lab.room.Addresses;
-import turtlelab.labctl.lab.room.Finding;
-import turtlelab.labctl.lab.room.Leftovers;
+import turtlelab.labctl.lab.room.AddressCheck;
+import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.lab.room.LeftoverDataCheck;
 
 /**
  * Doctor checks that each node's address is available and, once the lab exists, that the node is healthy.
  */
 record NodeChecks(LiveLab lab) {
 
-    List<Finding> findings() {
+    List<Diagnostic> findings() {
         var nodes = lab.lab().nodes();
-        var addresses = new Addresses(lab);
-        var idle = nodes.stream().filter(addresses::isHere).filter(this::isIdle).toList();
-        var findings = new ArrayList<>(addresses.findings(idle));
-        findings.addAll(new Leftovers(lab).findings(nodes));
-        if (lab.folder().raised().isPresent()) {
+        var addressCheck = new AddressCheck(lab);
+        var idle = nodes.stream().filter(addressCheck::isLocal).filter(this::isIdle).toList();
+        var findings = new ArrayList<>(addressCheck.findings(idle));
+        findings.addAll(new LeftoverDataCheck(lab).findings(nodes));
+        if (lab.folder().recorded().isPresent()) {
             reports().stream().map(NodeChecks::health).forEach(findings::add);
         } else {
-            findings.add(Finding.note("no lab exists", "labctl up"));
+            findings.add(Diagnostic.note("no lab exists", "labctl up"));
         }
         return findings;
     }
@@ -35,25 +35,25 @@ record NodeChecks(LiveLab lab) {
 
     private List<NodeReport> reports() {
         try {
-            return Look.at(lab).reports();
+            return LabStatus.probe(lab).reports();
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return List.of();
         }
     }
 
-    private static Finding health(NodeReport report) {
+    private static Diagnostic health(NodeReport report) {
         var node = report.node();
         var what = "%s: %s".formatted(node.name(), report.health());
         return switch (report.health()) {
-            case HEALTHY -> Finding.ok(what);
+            case HEALTHY -> Diagnostic.ok(what);
             case STOPPED ->
-                    Finding.note(what, "labctl start %s, or labctl up".formatted(node.name()));
-            case PAUSED -> Finding.note(what, "labctl resume " + node.name());
-            case UNPROVISIONED -> Finding.note(what, "labctl up");
-            case CORRUPT, REMOVED -> Finding.problem(what, "labctl replace " + node.name());
+                    Diagnostic.note(what, "labctl start %s, or labctl up".formatted(node.name()));
+            case PAUSED -> Diagnostic.note(what, "labctl resume " + node.name());
+            case UNPROVISIONED -> Diagnostic.note(what, "labctl up");
+            case CORRUPT, REMOVED -> Diagnostic.problem(what, "labctl replace " + node.name());
             case UNHEALTHY, UNREACHABLE ->
-                    Finding.problem(
+                    Diagnostic.problem(
                             what + ", " + report.reason(),
                             "look at `labctl status` and `labctl logs %s`".formatted(node.name()));
         };

@@ -1,45 +1,45 @@
 package turtlelab.labctl.doctor;
 
 import java.util.List;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.room.Diagnostic;
 
 /**
  * Doctor checks that the engine and the optional etcd tools are installed.
  */
-record ProgramChecks(Engine engine, Programs programs) {
+record ProgramChecks(Engine engine, ProgramLocator programLocator) {
 
-    List<Finding> findings() {
+    List<Diagnostic> findings() {
         return List.of(daemon(), etcd(), etcdctl());
     }
 
-    private Finding daemon() {
+    private Diagnostic daemon() {
         try {
-            return Finding.ok("engine %s: %s".formatted(engine, programs.daemon(engine)));
-        } catch (LabFailure e) {
-            return Finding.problem(
+            return Diagnostic.ok("engine %s: %s".formatted(engine, programLocator.daemon(engine)));
+        } catch (LabException e) {
+            return Diagnostic.problem(
                     "engine %s cannot run".formatted(engine), String.valueOf(e.getMessage()));
         }
     }
 
-    private Finding etcd() {
-        return programs.onPath("etcd")
-                .map(path -> Finding.ok("etcd for comparison: " + path))
+    private Diagnostic etcd() {
+        return programLocator.onPath("etcd")
+                .map(path -> Diagnostic.ok("etcd for comparison: " + path))
                 .orElseGet(
                         () ->
-                                Finding.note(
+                                Diagnostic.note(
                                         "no etcd to compare with (--engine etcd)",
                                         "apt install etcd-server"));
     }
 
-    private Finding etcdctl() {
-        return programs.onPath("etcdctl")
-                .map(path -> Finding.ok("etcdctl: " + path))
+    private Diagnostic etcdctl() {
+        return programLocator.onPath("etcdctl")
+                .map(path -> Diagnostic.ok("etcdctl: " + path))
                 .orElseGet(
                         () ->
-                                Finding.note(
+                                Diagnostic.note(
                                         "upstream etcdctl is not installed",
                                         "use labctl ctl, or apt install etcd-client"));
     }

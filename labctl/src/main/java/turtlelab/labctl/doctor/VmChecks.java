@@ -10,16 +10,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Tools;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.vagrant.VagrantDriver;
 import turtlelab.drivers.vagrant.VagrantFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.room.Finding;
-import turtlelab.labctl.render.Sizes;
+import turtlelab.labctl.lab.room.Diagnostic;
+import turtlelab.labctl.render.SizeFormat;
 
 /**
  * Doctor checks of what the {@code vagrant} driver needs to create VMs, apart from its programs.
@@ -28,7 +28,7 @@ import turtlelab.labctl.render.Sizes;
 record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
 
     private static final long MIB = 1024 * 1024;
-    private static final String USUAL_MEMORY = "1024";
+    private static final String DEFAULT_MEMORY = "1024";
     private static final String QEMU = "qemu-system-x86_64";
     private static final Pattern QEMU_WITHOUT_AVX =
             Pattern.compile("version ([0-6][.]|7[.][01][.])");
@@ -40,50 +40,50 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
  */
     private static final Pattern HOST_ONLY = Pattern.compile("192\\.168\\.(5[6-9]|6[0-3])\\..*");
 
-    List<Finding> findings() {
+    List<Diagnostic> findings() {
         if (!lab.lab().driver().equals(VagrantDriver.NAME)) {
             return List.of();
         }
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<Diagnostic>();
         findings.add(provider());
         findings.add(acceleration());
         findings.add(memory());
         findings.add(image());
         virtualBoxNetwork().ifPresent(findings::add);
-        if (lab.driver().findsNodes()) {
+        if (lab.driver().hasExternalNodes()) {
             lab.lab().nodes().forEach(node -> faultTools(node).ifPresent(findings::add));
         }
         return findings;
     }
 
     private boolean has(String program) {
-        return Tools.lacking(environment, program).isEmpty();
+        return HostTools.findMissing(environment, program).isEmpty();
     }
 
     /**
  * The provider that Vagrant will use.
  */
-    private String chosen() {
+    private String chosenProvider() {
         var preferred =
                 environment.getOrDefault(
                         "VAGRANT_DEFAULT_PROVIDER",
-                        has("VBoxManage") ? Box.VIRTUALBOX : Box.LIBVIRT);
+                        has("VBoxManage") ? VagrantBox.VIRTUALBOX : VagrantBox.LIBVIRT);
         return new VagrantFolder(lab.folder().path().resolveSibling(""))
                 .provider()
                 .orElse(preferred);
     }
 
-    private Finding provider() {
-        if (chosen().equals(Box.VIRTUALBOX)) {
+    private Diagnostic provider() {
+        if (chosenProvider().equals(VagrantBox.VIRTUALBOX)) {
             return has("VBoxManage")
-                    ? Finding.ok("provider: VirtualBox")
-                    : Finding.problem(
+                    ? Diagnostic.ok("provider: VirtualBox")
+                    : Diagnostic.problem(
                             "provider: VirtualBox (VBoxManage) is not installed",
                             "install it, or unset VAGRANT_DEFAULT_PROVIDER");
         }
         return has("virsh")
-                ? Finding.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)")
-                : Finding.problem(
+                ? Diagnostic.ok("provider: libvirt (vagrant plugin list must show vagrant-libvirt)")
+                : Diagnostic.problem(
                         "provider: neither VirtualBox (VBoxManage) nor libvirt (virsh) is installed",
                         "install VirtualBox, or apt install vagrant-libvirt libvirt-daemon-system");
     }
@@ -92,21 +92,21 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         return "none".equals(environment.get("LAB_ACCELERATION"));
     }
 
-    private Finding acceleration() {
-        var cpu = Cpu.read(root.resolve("proc/cpuinfo"));
+    private Diagnostic acceleration() {
+        var cpu = CpuInfo.read(root.resolve("proc/cpuinfo"));
         if (isEmulated()) {
-            return chosen().equals(Box.LIBVIRT)
-                    ? Finding.note("machines are emulated (LAB_ACCELERATION=none): slow", "")
-                    : Finding.problem(
-                            "LAB_ACCELERATION=none: %s cannot emulate machines".formatted(chosen()),
+            return chosenProvider().equals(VagrantBox.LIBVIRT)
+                    ? Diagnostic.note("machines are emulated (LAB_ACCELERATION=none): slow", "")
+                    : Diagnostic.problem(
+                            "LAB_ACCELERATION=none: %s cannot emulate machines".formatted(chosenProvider()),
                             "VAGRANT_DEFAULT_PROVIDER=libvirt");
         }
         if (!cpu.isKnown()) {
-            return Finding.note("cannot detect hardware virtualization on this system", "");
+            return Diagnostic.note("cannot detect hardware virtualization on this system", "");
         }
-        return cpu.virtualises()
-                ? Finding.ok("the CPU supports hardware virtualization")
-                : Finding.problem(
+        return cpu.hasVirtualization()
+                ? Diagnostic.ok("the CPU supports hardware virtualization")
+                : Diagnostic.problem(
                         "the CPU lacks hardware virtualization (neither vmx nor svm)"
                                 + (Files.exists(root.resolve("dev/kvm"))
                                         ? ", though there is a /dev/kvm"
@@ -115,22 +115,22 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
                                 + " is slow; or --driver local");
     }
 
-    private Finding memory() {
-        var asked = environment.getOrDefault("LAB_MEMORY", USUAL_MEMORY);
-        if (!asked.matches("[0-9]{3,6}")) {
-            return Finding.problem("LAB_MEMORY=" + asked, "use megabytes, at least 512");
+    private Diagnostic memory() {
+        var requested = environment.getOrDefault("LAB_MEMORY", DEFAULT_MEMORY);
+        if (!requested.matches("[0-9]{3,6}")) {
+            return Diagnostic.problem("LAB_MEMORY=" + requested, "use megabytes, at least 512");
         }
-        long needed = lab.lab().nodes().size() * Long.parseLong(asked) * MIB;
+        long needed = lab.lab().nodes().size() * Long.parseLong(requested) * MIB;
         var free = available();
         if (free.isEmpty()) {
-            return Finding.note("machines need %s of memory".formatted(Sizes.of(needed)), "");
+            return Diagnostic.note("machines need %s of memory".formatted(SizeFormat.of(needed)), "");
         }
         var what =
                 "memory: machines need %s, %s available"
-                        .formatted(Sizes.of(needed), Sizes.of(free.getAsLong()));
+                        .formatted(SizeFormat.of(needed), SizeFormat.of(free.getAsLong()));
         return free.getAsLong() >= needed
-                ? Finding.ok(what)
-                : Finding.problem(
+                ? Diagnostic.ok(what)
+                : Diagnostic.problem(
                         what, "close other programs, create fewer machines, or LAB_MEMORY=768");
     }
 
@@ -144,57 +144,57 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         }
     }
 
-    private Finding image() {
-        var box = Box.of(lab, environment, chosen());
-        if (box.isDead()) {
-            return Finding.problem(
+    private Diagnostic image() {
+        var box = VagrantBox.of(lab, environment, chosenProvider());
+        if (box.isEndOfLife()) {
+            return Diagnostic.problem(
                     "box %s: no longer maintained".formatted(box.name()),
                     "box: centos/stream10 in lab.yaml, or LAB_BOX");
         }
         if (box.isUnpublished()) {
-            return Finding.problem(
+            return Diagnostic.problem(
                     "box %s: CentOS publishes none for arm64".formatted(box.name()),
                     "build the image (packer/README.md), or box: { url: URL } in lab.yaml");
         }
         var tooOld = isEmulated() ? emulatedLevel(box) : level(box.name(), box.level());
         var what =
-                box.isOurs()
+                box.isPackerImage()
                         ? "image: built by Packer (packer/output)"
                         : "image: box %s; `vagrant up` installs the programs".formatted(box.name());
-        return tooOld.or(() -> virtualBoxLevel(box)).orElse(Finding.ok(what));
+        return tooOld.or(() -> virtualBoxLevel(box)).orElse(Diagnostic.ok(what));
     }
 
-    private Optional<Finding> virtualBoxLevel(Box box) {
+    private Optional<Diagnostic> virtualBoxLevel(VagrantBox box) {
         boolean isTooOld =
                 box.level() == 3
-                        && chosen().equals(Box.VIRTUALBOX)
+                        && chosenProvider().equals(VagrantBox.VIRTUALBOX)
                         && has("VBoxManage")
                         && VIRTUALBOX_WITHOUT_V3.matcher(version("VBoxManage")).find();
         return isTooOld
                 ? Optional.of(
-                        Finding.problem(
+                        Diagnostic.problem(
                                 "box %s does not boot on this VirtualBox".formatted(box.name()),
                                 "install VirtualBox 7.1.12 or newer, or LAB_BOX=centos/stream9"))
                 : Optional.empty();
     }
 
     private String version(String program) {
-        var ask = Command.of(Tools.find(environment, program), "--version");
-        return new LocalShell(Duration.ofSeconds(10)).run(ask).out();
+        var command = ShellCommand.of(HostTools.find(environment, program), "--version");
+        return new LocalShell(Duration.ofSeconds(10)).run(command).out();
     }
 
     /** Empty for a machine that is down, which the checks of the nodes report. */
-    private Optional<Finding> faultTools(NodeSpec node) {
-        var look = "command -v nft && command -v tc && modprobe --dry-run sch_netem";
+    private Optional<Diagnostic> faultTools(NodeSpec node) {
+        var probe = "command -v nft && command -v tc && modprobe --dry-run sch_netem";
         try {
-            return lab.driver().shell(node).run(Command.of("/bin/sh", "-c", look)).succeeded()
+            return lab.driver().shell(node).run(ShellCommand.of("/bin/sh", "-c", probe)).succeeded()
                     ? Optional.empty()
                     : Optional.of(
-                            Finding.note(
+                            Diagnostic.note(
                                     node.name()
                                             + " lacks nft, tc or netem, which network faults need",
                                     "vagrant provision " + node.name()));
-        } catch (MachineLost _) {
+        } catch (MachineLostException _) {
             return Optional.empty();
         }
     }
@@ -202,26 +202,26 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
     /**
  * The Vagrantfile requests an x86-64-v3 CPU, but old QEMU versions omit AVX.
  */
-    private Optional<Finding> emulatedLevel(Box box) {
+    private Optional<Diagnostic> emulatedLevel(VagrantBox box) {
         if (box.level() < 3 || !has(QEMU)) {
             return Optional.empty();
         }
         return QEMU_WITHOUT_AVX.matcher(version(QEMU)).find()
                 ? Optional.of(
-                        Finding.problem(
+                        Diagnostic.problem(
                                 "box %s needs x86-64-v3, which this QEMU cannot emulate"
                                         .formatted(box.name()),
                                 "install QEMU 7.2 or newer, or LAB_BOX=centos/stream9"))
                 : Optional.empty();
     }
 
-    private Optional<Finding> level(String box, int needed) {
-        var cpu = Cpu.read(root.resolve("proc/cpuinfo"));
+    private Optional<Diagnostic> level(String box, int needed) {
+        var cpu = CpuInfo.read(root.resolve("proc/cpuinfo"));
         if (!cpu.isKnown() || cpu.level() >= needed) {
             return Optional.empty();
         }
         return Optional.of(
-                Finding.problem(
+                Diagnostic.problem(
                         "box %s needs an x86-64-v%d CPU, this one supports v%d"
                                 .formatted(box, needed, cpu.level()),
                         cpu.level() == 2
@@ -232,14 +232,14 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
     /**
  * VirtualBox allows few ranges for host-only networks; the host cannot reach any other network.
  */
-    private Optional<Finding> virtualBoxNetwork() {
+    private Optional<Diagnostic> virtualBoxNetwork() {
         var address = lab.lab().nodes().getFirst().vm();
-        if (!chosen().equals(Box.VIRTUALBOX)) {
+        if (!chosenProvider().equals(VagrantBox.VIRTUALBOX)) {
             return Optional.empty();
         }
         if (!HOST_ONLY.matcher(address).matches()) {
             return Optional.of(
-                    Finding.note(
+                    Diagnostic.note(
                             "VirtualBox: the network of %s is unreachable from this host; client ports"
                                             .formatted(address)
                                     + " are forwarded",
@@ -248,19 +248,19 @@ record VmChecks(LiveLab lab, Map<String, String> environment, Path root) {
         return Optional.of(allowed(root.resolve("etc/vbox/networks.conf"), address));
     }
 
-    private static Finding allowed(Path file, String address) {
+    private static Diagnostic allowed(Path file, String address) {
         var what = "VirtualBox: host-only network of " + address;
         try (var lines = Files.lines(file)) {
             var ranges = lines.map(String::strip).filter(line -> line.startsWith("*")).toList();
-            boolean covers = ranges.stream().anyMatch(line -> Range.anyOf(line, address));
+            boolean covers = ranges.stream().anyMatch(line -> CidrRange.anyContains(line, address));
             return covers
-                    ? Finding.ok(what)
-                    : Finding.problem(
+                    ? Diagnostic.ok(what)
+                    : Diagnostic.problem(
                             "%s: %s does not allow it".formatted(what, file),
                             "add the line: * %s0/24"
                                     .formatted(address.substring(0, address.lastIndexOf('.') + 1)));
         } catch (IOException _) { // without the file this range is allowed
-            return Finding.ok(what);
+            return Diagnostic.ok(what);
         }
     }
 }

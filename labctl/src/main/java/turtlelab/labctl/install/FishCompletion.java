@@ -1,10 +1,10 @@
 package turtlelab.labctl.install;
 
-import static turtlelab.labctl.install.Script.quoted;
+import static turtlelab.labctl.install.ScriptTemplate.quoted;
 
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import turtlelab.labctl.install.Verb.Option;
+import turtlelab.labctl.install.CommandTree.Option;
 
 /**
  * A generator of the fish completion script, with one line per candidate.
@@ -13,30 +13,30 @@ final class FishCompletion {
 
     private FishCompletion() {}
 
-    static String script(Verb labctl) {
+    static String script(CommandTree labctl) {
         var lines =
                 labctl.all().stream()
                         .flatMap(FishCompletion::lines)
                         .map(it -> "complete -c labctl " + it + "\n")
                         .collect(Collectors.joining());
-        return Script.read("labctl.fish").with("LINES", lines).text();
+        return ScriptTemplate.read("labctl.fish").with("LINES", lines).text();
     }
 
-    private static Stream<String> lines(Verb verb) {
-        var at = when("__labctl_at", verb);
-        var after = when("__labctl_after", verb);
-        var below = verb.below().stream().map(it -> at + word(it));
-        var options = verb.options().stream().map(it -> after + option(it));
-        var nodes = Stream.of(after + "-a '(__labctl_nodes)'").filter(_ -> verb.named());
-        return Stream.of(below, options, nodes).flatMap(it -> it);
+    private static Stream<String> lines(CommandTree command) {
+        var at = when("__labctl_at", command);
+        var after = when("__labctl_after", command);
+        var subcommands = command.subcommands().stream().map(it -> at + subcommand(it));
+        var options = command.options().stream().map(it -> after + option(it));
+        var nodes = Stream.of(after + "-a '(__labctl_nodes)'").filter(_ -> command.takesNodes());
+        return Stream.of(subcommands, options, nodes).flatMap(it -> it);
     }
 
-    private static String when(String function, Verb verb) {
-        return "-n " + quoted((function + " " + verb.path()).strip()) + " ";
+    private static String when(String function, CommandTree command) {
+        return "-n " + quoted((function + " " + command.path()).strip()) + " ";
     }
 
-    private static String word(Verb verb) {
-        return "-a " + verb.words().getLast() + " -d " + quoted(verb.help());
+    private static String subcommand(CommandTree command) {
+        return "-a " + command.words().getLast() + " -d " + quoted(command.help());
     }
 
     private static String option(Option option) {
@@ -48,7 +48,7 @@ final class FishCompletion {
                         : " -x -a " + quoted(String.join(" ", option.values()));
         return form
                 + name.replaceFirst("^--?", "")
-                + (option.valued() ? values : "")
+                + (option.takesValue() ? values : "")
                 + " -d "
                 + quoted(option.help());
     }

@@ -7,19 +7,19 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.CommandFailed;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
-import turtlelab.drivers.exec.Tree;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.drivers.exec.ShellOutput;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * Writes what {@code vagrant up} needs into a folder: the Vagrantfile, its scripts and the bundle
  * of programs. The folder refers to nothing outside it, so it can be copied to other hosts.
  */
-public record VagrantProjectWriter(Programs programs, Consumer<String> progress) {
+public record VagrantProjectWriter(ProgramLocator programLocator, Consumer<String> progress) {
 
     private static final String BUNDLE = "turtlelab.tar.gz";
     private static final List<String> COPIED = List.of("Vagrantfile", "bootstrap");
@@ -28,34 +28,34 @@ public record VagrantProjectWriter(Programs programs, Consumer<String> progress)
     /**
      * Writes all of it or nothing.
      *
-     * @throws LabFailure when one of the files exists already, or a program is missing
+     * @throws LabException when one of the files exists already, or a program is missing
      */
     public void write(Path folder) throws InterruptedException {
         var files = Stream.concat(COPIED.stream(), Stream.of(BUNDLE)).map(folder::resolve).toList();
         for (var file : files) {
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-                throw new LabFailure(
-                        LabFailure.Kind.REFUSED,
+                throw new LabException(
+                        LabException.Kind.REFUSED,
                         "there is a %s already: move it away, or use an empty folder"
                                 .formatted(file));
             }
         }
         try {
-            var checkout = programs.project();
+            var checkout = programLocator.project();
             var source = checkout.isPresent() ? build(checkout.get(), folder) : pack(folder);
             COPIED.forEach(name -> copy(source.resolve(name), folder));
-        } catch (LabFailure | InterruptedException e) {
-            files.forEach(Tree::remove);
+        } catch (LabException | InterruptedException e) {
+            files.forEach(FileTree::remove);
             throw e;
         }
     }
 
     /** Copies the checkout's bundle, and returns the folder of its Vagrantfile. */
     private Path build(Path checkout, Path folder) throws InterruptedException {
-        var build = Command.of(checkout.resolve("packaging/bundle").toString());
+        var build = ShellCommand.of(checkout.resolve("packaging/bundle").toString());
         int exit = SHELL.follow(build, progress);
         if (exit != 0) {
-            throw new CommandFailed(build, new Output(exit, "", ""));
+            throw new CommandFailedException(build, new ShellOutput(exit, "", ""));
         }
         copy(checkout.resolve("packaging/target/bundle").resolve(BUNDLE), folder);
         return checkout;
@@ -64,23 +64,23 @@ public record VagrantProjectWriter(Programs programs, Consumer<String> progress)
     /** Bundles the installed programs, and returns the folder of their Vagrantfile. */
     private Path pack(Path folder) {
         var labctl =
-                Programs.installation()
+                ProgramLocator.installation()
                         .filter(it -> Files.isDirectory(it.resolveSibling("turtled/share")))
                         .orElseThrow(
                                 () ->
-                                        new LabFailure(
-                                                LabFailure.Kind.CONFIGURATION,
+                                        new LabException(
+                                                LabException.Kind.CONFIGURATION,
                                                 "the machines need turtled: install or unpack the"
                                                         + " same release of it beside labctl"));
         progress.accept("packing turtled and labctl for the machines");
         var bundle = folder.resolve(BUNDLE).toAbsolutePath().toString();
         SHELL.expect(
-                Command.of("tar", "-czf", bundle, "turtled", "labctl")
+                ShellCommand.of("tar", "-czf", bundle, "turtled", "labctl")
                         .in(labctl.resolveSibling("")));
         return labctl.resolve("share");
     }
 
     private static void copy(Path from, Path folder) {
-        SHELL.expect(Command.of("cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
+        SHELL.expect(ShellCommand.of("cp", "-R", from.toString(), folder.toAbsolutePath().toString()));
     }
 }

@@ -15,32 +15,32 @@ public enum Engine {
 
     /** As it is written in {@code lab.yaml} and on the command line. */
     @JsonValue
-    public String word() {
+    public String id() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /**
  * An error with migration steps if this data dir belongs to the other engine.
  */
-    public Optional<String> refusal(Path data) {
+    public Optional<String> dataDirError(Path data) {
         var database = data.resolve("member/snap/db");
-        boolean isOurs = Files.exists(data.resolve("member/state.mv"));
+        boolean isTurtled = Files.exists(data.resolve("member/state.mv"));
         return switch (this) {
             case ETCD ->
                     Optional.of(
                                     ("%s is the data dir of a turtled, which etcd cannot read: start turtled on it, run `etcdctl snapshot save FILE`, and create a new lab with `labctl up --engine etcd --from FILE`")
                                             .formatted(data))
-                            .filter(_ -> isOurs);
+                            .filter(_ -> isTurtled);
             case TURTLED ->
                     Optional.of(
                                     ("%s is the data dir of etcd itself: move it away, and create a new lab with `labctl up --from` and its member/snap/db")
                                             .formatted(data))
-                            .filter(_ -> !isOurs && Files.exists(database));
+                            .filter(_ -> !isTurtled && Files.exists(database));
         };
     }
 
     @Override
     public String toString() {
-        return word();
+        return id();
     }
 }

@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.labctl.setting.Settings;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.setting.LabSettings;
 
 /**
  * The desired configuration of a lab: nodes, driver and engine. It is validated on creation and holds no runtime state.
@@ -24,7 +24,7 @@ public record Lab(
         Ports ports,
         BoxSource box,
         List<NodeSpec> nodes,
-        Settings settings,
+        LabSettings settings,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean tls) {
 
     private static final Pattern HEAP = Pattern.compile("[1-9][0-9]*[kKmMgG]");
@@ -58,7 +58,7 @@ public record Lab(
             Ports ports,
             String box,
             List<NodeSpec> nodes) {
-        this(driver, engine, token, heap, ports, BoxSource.named(box), nodes, Settings.NONE, false);
+        this(driver, engine, token, heap, ports, BoxSource.named(box), nodes, LabSettings.NONE, false);
     }
 
     private static void checkDistinct(String what, List<String> values) {
@@ -74,7 +74,7 @@ public record Lab(
     /**
      * The node of this name.
      *
-     * @throws LabFailure when there is none
+     * @throws LabException when there is none
      */
     public NodeSpec node(String name) {
         return nodes.stream()
@@ -82,8 +82,8 @@ public record Lab(
                 .findFirst()
                 .orElseThrow(
                         () ->
-                                new LabFailure(
-                                        LabFailure.Kind.CONFIGURATION,
+                                new LabException(
+                                        LabException.Kind.CONFIGURATION,
                                         "this lab has no node '%s'; its nodes are %s"
                                                 .formatted(name, names())));
     }
@@ -118,7 +118,7 @@ public record Lab(
         return (tls ? "https://" : "http://") + hostPort;
     }
 
-    public Lab withSettings(Settings others) {
+    public Lab withSettings(LabSettings others) {
         return new Lab(driver, engine, token, heap, ports, box, nodes, others, tls);
     }
 
@@ -148,7 +148,7 @@ public record Lab(
     public Lab withNodes(int count) {
         var wanted = new ArrayList<>(nodes.subList(0, Math.min(count, nodes.size())));
         while (wanted.size() < count) {
-            wanted.add(NodeNumbers.next(wanted));
+            wanted.add(NodeNumbering.next(wanted));
         }
         return withNodes(wanted);
     }

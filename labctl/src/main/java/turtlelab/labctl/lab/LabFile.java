@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.yaml.YamlFile;
-import turtlelab.join.base.SavedText;
-import turtlelab.labctl.setting.Settings;
+import turtlelab.join.base.DecodedText;
+import turtlelab.labctl.setting.LabSettings;
 
 /**
  * A parser of {@code lab.yaml}. Errors name the line and the key.
@@ -32,12 +32,12 @@ public final class LabFile {
     /**
  * The default lab of three turtles.
  */
-    public static Lab usual() {
-        return new Draft(null, null, null, null, null, null, null, Settings.NONE, null).lab();
+    public static Lab defaults() {
+        return new Draft(null, null, null, null, null, null, null, LabSettings.NONE, null).lab();
     }
 
     /** Whether there is such a file, readable or not. */
-    public static boolean isThere(Path file) {
+    public static boolean exists(Path file) {
         return Files.exists(file, LinkOption.NOFOLLOW_LINKS);
     }
 
@@ -57,12 +57,12 @@ public final class LabFile {
     /**
      * The lab that the file describes.
      *
-     * @throws LabFailure when it cannot be read or describes no lab
+     * @throws LabException when it cannot be read or describes no lab
      */
     public static Lab read(Path file) {
-        if (!isThere(file)) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
+        if (!exists(file)) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
                     "there is no %s: `labctl init` writes a lab.yaml, --lab FILE names another file"
                             .formatted(file));
         }
@@ -73,11 +73,11 @@ public final class LabFile {
  * Like {@link #read}, but from a text; the name is used in messages.
  */
     static Lab parse(String name, String text) {
-        return lab(YamlFile.of(name, new SavedText(text, true)));
+        return lab(YamlFile.of(name, new DecodedText(text, true)));
     }
 
     private static Lab lab(YamlFile file) {
-        return file.writtenOut("nodes", NodeDraft::writtenOut).as(Draft.class, Draft::lab);
+        return file.expand("nodes", NodeDraft::expand).as(Draft.class, Draft::lab);
     }
 
     /**
@@ -91,7 +91,7 @@ public final class LabFile {
             @Nullable Ports ports,
             @Nullable BoxSource box,
             @Nullable List<NodeDraft> nodes,
-            Settings settings,
+            LabSettings settings,
             @Nullable Boolean tls) {
 
         Lab lab() {
@@ -112,7 +112,7 @@ public final class LabFile {
         /**
  * The lab-wide settings, overridden by those of each node.
  */
-        private Settings all(List<NodeDraft> drafts, List<NodeSpec> specs) {
+        private LabSettings all(List<NodeDraft> drafts, List<NodeSpec> specs) {
             var all = settings;
             for (int i = 0; i < specs.size(); i++) {
                 all = all.with(specs.get(i).name(), drafts.get(i).settings());

@@ -8,9 +8,9 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.drivers.exec.Tree;
-import turtlelab.join.text.WholeFile;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.join.text.AtomicFile;
 
 /**
  * The state directory {@code .lab} beside {@code lab.yaml}. Everything that labctl creates is stored or recorded there, and it touches nothing else. The lab is recorded before anything is created, so that {@code down} finds everything even if labctl was killed midway.
@@ -20,7 +20,7 @@ public final class LabFolder {
     /** The folder's name. */
     public static final String NAME = ".lab";
 
-    private static final String SEATED = NAME + "-";
+    private static final String SEAT_PREFIX = NAME + "-";
     private static final JsonMapper JSON = new JsonMapper();
 
     private final Path path;
@@ -40,15 +40,15 @@ public final class LabFolder {
  * The same for a seat, if one is selected: {@code .lab-3}.
  */
     public static LabFolder beside(Path labFile, Optional<Seat> seat) {
-        var name = seat.map(it -> SEATED + it).orElse(NAME);
+        var name = seat.map(it -> SEAT_PREFIX + it).orElse(NAME);
         return new LabFolder(labFile.toAbsolutePath().resolveSibling(name));
     }
 
     /** The seat whose folder this is. */
     public Optional<Seat> seat() {
         var name = String.valueOf(path.getFileName());
-        return name.startsWith(SEATED)
-                ? Seat.parse(name.substring(SEATED.length()))
+        return name.startsWith(SEAT_PREFIX)
+                ? Seat.parse(name.substring(SEAT_PREFIX.length()))
                 : Optional.empty();
     }
 
@@ -80,15 +80,15 @@ public final class LabFolder {
     /**
  * The recorded lab, with the options it was created with; empty if there is none.
  */
-    public Optional<Lab> raised() {
+    public Optional<Lab> recorded() {
         if (!isRecorded()) {
             return Optional.empty();
         }
         try {
             return Optional.of(JSON.readValue(record().toFile(), Lab.class));
         } catch (IOException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
                     "%s is damaged: stop the lab's processes and remove %s"
                             .formatted(record(), path),
                     e);
@@ -101,7 +101,7 @@ public final class LabFolder {
     public void record(Lab lab) {
         try {
             Files.createDirectories(path);
-            WholeFile.write(
+            AtomicFile.write(
                     record(), JSON.writerWithDefaultPrettyPrinter().writeValueAsString(lab));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -112,9 +112,9 @@ public final class LabFolder {
  * Saves the log of a node that is being removed, for the lifetime of the lab.
  * @return the saved file
  */
-    public Path keepLog(String node, List<String> lines) {
+    public Path saveLog(String node, List<String> lines) {
         try {
-            var file = Files.createDirectories(kept()).resolve(node + ".log");
+            var file = Files.createDirectories(saved()).resolve(node + ".log");
             return Files.write(file, lines);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -124,9 +124,9 @@ public final class LabFolder {
     /**
  * Saves a named one-line value for the lifetime of the lab.
  */
-    public void keep(String name, String line) {
+    public void save(String name, String line) {
         try {
-            Files.writeString(Files.createDirectories(kept()).resolve(name), line + "\n");
+            Files.writeString(Files.createDirectories(saved()).resolve(name), line + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -135,9 +135,9 @@ public final class LabFolder {
     /**
  * The line saved under this name.
  */
-    public Optional<String> kept(String name) {
+    public Optional<String> saved(String name) {
         try {
-            return Files.readString(kept().resolve(name)).lines().findFirst();
+            return Files.readString(saved().resolve(name)).lines().findFirst();
         } catch (NoSuchFileException _) {
             return Optional.empty();
         } catch (IOException e) {
@@ -148,15 +148,15 @@ public final class LabFolder {
     /**
  * Deletes the lab's state; its nodes must have been removed.
  */
-    public void forget() {
-        Tree.remove(kept());
-        Tree.remove(certificates());
+    public void clear() {
+        FileTree.remove(saved());
+        FileTree.remove(certificates());
         try {
             Files.deleteIfExists(record());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        Tree.remove(kept()); // a running view may have recreated its event log
+        FileTree.remove(saved()); // a running view may have recreated its event log
         removeIfEmpty();
     }
 
@@ -185,11 +185,11 @@ public final class LabFolder {
     /**
  * The event log of the view, kept for the lifetime of the lab.
  */
-    public Path story() {
-        return kept().resolve("view.jsonl");
+    public Path eventLog() {
+        return saved().resolve("view.jsonl");
     }
 
-    private Path kept() {
+    private Path saved() {
         return path.resolve("kept");
     }
 

@@ -15,22 +15,22 @@ import turtlelab.drivers.Drivers;
 import turtlelab.drivers.api.Driver;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Origin;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.CommandFailed;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.api.LabRelocation;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.CommandFailedException;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.LogMark;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.LogOffset;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.drivers.exec.Shell;
 import turtlelab.join.base.Clock;
-import turtlelab.join.cluster.Pass;
+import turtlelab.join.cluster.ClientCredentials;
 import turtlelab.join.tls.Tls;
-import turtlelab.labctl.cert.Authority;
-import turtlelab.labctl.cert.Bearer;
-import turtlelab.labctl.cert.NodePapers;
+import turtlelab.labctl.cert.LabCa;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.cert.NodeCertificates;
 import turtlelab.labctl.client.NodeClient;
-import turtlelab.labctl.setting.Settings;
+import turtlelab.labctl.setting.LabSettings;
 
 /**
  * A lab bound to its driver, with the single-step node operations that the package {@code action} builds on. Several threads may operate on nodes at once.
@@ -39,46 +39,46 @@ public final class LiveLab {
 
     private final LabFolder folder;
     private final Driver driver;
-    private final Lodge lodge;
-    private final Programs programs;
+    private final FaultDaemonProcess faultDaemon;
+    private final ProgramLocator programLocator;
     private final Clock time;
-    private final Authority authority;
+    private final LabCa labCa;
     private final String login;
     private final Map<Tls, HttpClient> transports = new ConcurrentHashMap<>();
-    private final Map<NodeSpec, LogMark> launches = new ConcurrentHashMap<>();
+    private final Map<NodeSpec, LogOffset> launches = new ConcurrentHashMap<>();
     private final Shell shell = new LocalShell(Duration.ofSeconds(10));
     private volatile Lab lab;
 
     /** A lab with its state in this folder. */
-    public LiveLab(Lab lab, LabFolder folder, Driver driver, Surroundings surroundings) {
+    public LiveLab(Lab lab, LabFolder folder, Driver driver, HostContext host) {
         this.lab = lab;
         this.folder = folder;
         this.driver = driver;
-        this.authority = new Authority(folder.certificates());
-        this.login = surroundings.login();
-        this.lodge = new Lodge(folder);
-        this.programs = surroundings.programs();
-        this.time = surroundings.time();
+        this.labCa = new LabCa(folder.certificates());
+        this.login = host.login();
+        this.faultDaemon = new FaultDaemonProcess(folder);
+        this.programLocator = host.programLocator();
+        this.time = host.time();
     }
 
     /** A lab with its state in this folder, on the driver it names, on this machine. */
     public static LiveLab on(Lab lab, LabFolder folder) {
         var driver = Drivers.open(lab.driver(), folder.path());
-        return new LiveLab(lab, folder, driver, Surroundings.ofThisMachine());
+        return new LiveLab(lab, folder, driver, HostContext.ofThisMachine());
     }
 
     /**
  * The services of the host that labctl runs on.
  * @param login {@code USER:PASSWORD} for a cluster with authentication; may be empty
  */
-    public record Surroundings(Programs programs, Clock time, String login) {
-        public Surroundings(Programs programs, Clock time) {
-            this(programs, time, "");
+    public record HostContext(ProgramLocator programLocator, Clock time, String login) {
+        public HostContext(ProgramLocator programLocator, Clock time) {
+            this(programLocator, time, "");
         }
 
         /** The machine's own programs and clock. */
-        public static Surroundings ofThisMachine() {
-            return new Surroundings(Programs.ofThisMachine(System.getenv()), Clock.SYSTEM);
+        public static HostContext ofThisMachine() {
+            return new HostContext(ProgramLocator.ofThisMachine(System.getenv()), Clock.SYSTEM);
         }
     }
 
@@ -94,12 +94,12 @@ public final class LiveLab {
         return driver;
     }
 
-    public Lodge lodge() {
-        return lodge;
+    public FaultDaemonProcess faultDaemon() {
+        return faultDaemon;
     }
 
-    public Programs programs() {
-        return programs;
+    public ProgramLocator programs() {
+        return programLocator;
     }
 
     public Clock time() {
@@ -108,46 +108,46 @@ public final class LiveLab {
 
     /**
  * Ensures that the daemon's program exists and is built.
- * @param told receives the build output
- * @throws LabFailure if the driver cannot run the lab's engine
+ * @param output receives the build output
+ * @throws LabException if the driver cannot run the lab's engine
  */
-    public void prepare(Consumer<String> told) throws InterruptedException {
-        if (driver.carriesTheDaemon()) {
-            Programs.installed(lab);
+    public void prepare(Consumer<String> output) throws InterruptedException {
+        if (driver.hasInstalledDaemon()) {
+            ProgramLocator.installed(lab);
             return;
         }
-        var preparation = programs.preparation(lab);
+        var preparation = programLocator.preparation(lab);
         if (preparation.isPresent()) {
-            int exit = shell.follow(preparation.get(), told);
+            int exit = shell.follow(preparation.get(), output);
             if (exit != 0) {
-                throw new CommandFailed(preparation.get(), new Output(exit, "", ""));
+                throw new CommandFailedException(preparation.get(), new ShellOutput(exit, "", ""));
             }
         }
     }
 
     /**
  * Creates the nodes that do not exist yet.
- * @param told receives progress lines during slow steps
+ * @param output receives progress lines during slow steps
  */
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
-        driver.create(nodes, told);
+    public void create(List<NodeSpec> nodes, Consumer<String> output) {
+        driver.create(nodes, output);
     }
 
     /**
  * Writes the node's settings and marks it as provisioned; does nothing if it already is.
  */
-    public void provision(NodeSpec node, Bootstrap bootstrap) {
+    public void provision(NodeSpec node, BootstrapConfig bootstrap) {
         if (!isProvisioned(node)) {
-            settle(node, bootstrap);
+            writeConfig(node, bootstrap);
         }
     }
 
-    private void settle(NodeSpec node, Bootstrap bootstrap) {
-        var place = driver.place(node);
+    private void writeConfig(NodeSpec node, BootstrapConfig bootstrap) {
+        var location = driver.location(node);
         var shell = driver.shell(node);
-        shell.write(place.conf(), NodeConf.of(lab, driver, node, bootstrap).render());
+        shell.write(location.conf(), NodeConf.of(lab, driver, node, bootstrap).render());
         secure(node);
-        shell.write(place.stamp(), lab.engine().word() + "\n");
+        shell.write(location.stamp(), lab.engine().id() + "\n");
     }
 
     /**
@@ -159,35 +159,35 @@ public final class LiveLab {
             if (!conf.isSecured()) {
                 driver.shell(node)
                         .write(
-                                driver.place(node).conf(),
-                                conf.secured(papers(node).fit()).render());
+                                driver.location(node).conf(),
+                                conf.secured(certificates(node).install()).render());
             }
         }
     }
 
-    public Authority authority() {
-        return authority;
+    public LabCa authority() {
+        return labCa;
     }
 
-    public NodePapers papers(NodeSpec node) {
-        return new NodePapers(authority, driver, node);
+    public NodeCertificates certificates(NodeSpec node) {
+        return new NodeCertificates(labCa, driver, node);
     }
 
     /**
  * The certificate and trust settings of one of the lab's clients.
  */
-    public Tls tls(Bearer bearer) {
-        return lab.tls() && authority.exists() ? authority.tls(bearer) : Tls.NONE;
+    public Tls tls(CertSubject subject) {
+        return lab.tls() && labCa.exists() ? labCa.tls(subject) : Tls.NONE;
     }
 
     /**
  * labctl's credentials for the gateway.
  */
-    public Pass pass() {
-        return new Pass(
-                tls(Bearer.NAMELESS),
+    public ClientCredentials credentials() {
+        return new ClientCredentials(
+                tls(CertSubject.CLIENT_NO_CN),
                 lab.nodes().stream()
-                        .flatMap(it -> client(it).token().found().stream())
+                        .flatMap(it -> client(it).token().toOptional().stream())
                         .findFirst()
                         .orElse(""),
                 this::route);
@@ -196,38 +196,38 @@ public final class LiveLab {
     /**
  * A copy with another configuration; valid only before the lab is created.
  */
-    public LiveLab meant(Lab other) {
-        return new LiveLab(other, folder, driver, new Surroundings(programs, time, login));
+    public LiveLab withLab(Lab other) {
+        return new LiveLab(other, folder, driver, new HostContext(programLocator, time, login));
     }
 
     /**
  * Changes the settings of an existing lab; nodes apply them at their next start. The record is written last, so an interrupted change can be repeated.
  */
-    public synchronized void tune(Settings settings) {
-        var tuned = lab.withSettings(settings);
-        lab.nodes().stream().filter(this::isProvisioned).forEach(node -> tune(node, settings));
-        lab = tuned;
+    public synchronized void reconfigure(LabSettings settings) {
+        var updated = lab.withSettings(settings);
+        lab.nodes().stream().filter(this::isProvisioned).forEach(node -> reconfigure(node, settings));
+        lab = updated;
         folder.record(lab);
     }
 
-    private void tune(NodeSpec node, Settings settings) {
+    private void reconfigure(NodeSpec node, LabSettings settings) {
         var now = conf(node);
         var before = lab.settings().variables(node.name());
-        var then = now.retuned(before, settings.variables(node.name()));
+        var then = now.reconfigured(before, settings.variables(node.name()));
         if (!then.equals(now)) {
-            driver.shell(node).write(driver.place(node).conf(), then.render());
+            driver.shell(node).write(driver.location(node).conf(), then.render());
         }
     }
 
     /** Whether the node's files are in the lab's folder, and not on a machine of its own. */
-    public boolean keepsFilesHere(NodeSpec node) {
-        return driver.place(node).conf().startsWith(folder.path());
+    public boolean hasLocalFiles(NodeSpec node) {
+        return driver.location(node).conf().startsWith(folder.path());
     }
 
     /** Whether nothing is left to do before the node can be started. */
     public boolean isProvisioned(NodeSpec node) {
-        var stamp = driver.place(node).stamp().toString();
-        return driver.shell(node).run(Command.of("test", "-e", stamp)).succeeded();
+        var stamp = driver.location(node).stamp().toString();
+        return driver.shell(node).run(ShellCommand.of("test", "-e", stamp)).succeeded();
     }
 
     /**
@@ -237,12 +237,12 @@ public final class LiveLab {
      * @param cluster {@code name=peerURL} of all members, the new one among them
      */
     public void createJoining(NodeSpec node, String cluster) {
-        remember(node);
+        register(node);
         create(List.of(node), _ -> {});
-        settle(node, Bootstrap.joining(cluster));
+        writeConfig(node, BootstrapConfig.joining(cluster));
     }
 
-    private synchronized void remember(NodeSpec node) {
+    private synchronized void register(NodeSpec node) {
         if (lab.nodes().contains(node)) {
             return;
         }
@@ -255,7 +255,7 @@ public final class LiveLab {
     /**
  * Removes a node and all its files from the lab; its daemon must have been stopped.
  */
-    public synchronized void forget(NodeSpec node) {
+    public synchronized void remove(NodeSpec node) {
         destroy(List.of(node));
         lab = lab.withNodes(lab.nodes().stream().filter(it -> !it.equals(node)).toList());
         folder.record(lab);
@@ -265,30 +265,30 @@ public final class LiveLab {
  * Reads the node's settings file.
  */
     public NodeConf conf(NodeSpec node) {
-        var file = driver.place(node).conf().toString();
-        return NodeConf.parse(driver.shell(node).expect(Command.of("cat", file)));
+        var file = driver.location(node).conf().toString();
+        return NodeConf.parse(driver.shell(node).expect(ShellCommand.of("cat", file)));
     }
 
     /**
  * Starts the node's daemon on its existing data, unless it is running.
  */
     public void launch(NodeSpec node) {
-        if (keepsFilesHere(node)) {
-            var refusal = lab.engine().refusal(driver.place(node).data());
+        if (hasLocalFiles(node)) {
+            var refusal = lab.engine().dataDirError(driver.location(node).data());
             if (refusal.isPresent()) {
-                throw new LabFailure(LabFailure.Kind.REFUSED, refusal.get());
+                throw new LabException(LabException.Kind.REFUSED, refusal.get());
             }
-            Origin.settle(driver.place(node).conf(), folder.path());
-            launches.put(node, LogMark.atEndOf(driver.place(node).log()));
+            LabRelocation.updatePaths(driver.location(node).conf(), folder.path());
+            launches.put(node, LogOffset.atEndOf(driver.location(node).log()));
         }
-        driver.launch(node, driver.carriesTheDaemon() ? Programs.installed(lab) : daemon(node));
+        driver.launch(node, driver.hasInstalledDaemon() ? ProgramLocator.installed(lab) : daemon(node));
     }
 
-    private Command daemon(NodeSpec node) {
+    private ShellCommand daemon(NodeSpec node) {
         var conf = conf(node);
-        var command = programs.daemon(lab, driver.place(node), conf);
+        var command = programLocator.daemon(lab, driver.location(node), conf);
         var environment = new HashMap<>(command.environment());
-        environment.putAll(lodge.admit(node, conf, driver.place(node).address(), lab.ports()));
+        environment.putAll(faultDaemon.prepareLaunch(node, conf, driver.location(node).address(), lab.ports()));
         return command.with(environment);
     }
 
@@ -311,8 +311,8 @@ public final class LiveLab {
         }
         var output = driver.signal(node, process.get(), signal.name());
         if (!output.succeeded() && process(node).isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "%s cannot be signalled: %s".formatted(node.name(), output.err().strip()));
         }
         return true;
@@ -328,32 +328,32 @@ public final class LiveLab {
  */
     public void wipe(NodeSpec node) {
         if (process(node).isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED, node.name() + " is running: stop it first");
+            throw new LabException(
+                    LabException.Kind.REFUSED, node.name() + " is running: stop it first");
         }
-        var place = driver.place(node);
-        var files = Stream.of(place.data(), place.conf(), place.stamp());
-        var words = Stream.concat(Stream.of("rm", "-rf"), files.map(Path::toString)).toList();
-        driver.shell(node).expect(Command.of(words));
+        var location = driver.location(node);
+        var files = Stream.of(location.data(), location.conf(), location.stamp());
+        var args = Stream.concat(Stream.of("rm", "-rf"), files.map(Path::toString)).toList();
+        driver.shell(node).expect(ShellCommand.of(args));
     }
 
     /**
  * The node's advertised peer and client URLs.
  */
-    public Urls urls(NodeSpec node) {
-        return Urls.of(lab, driver, node);
+    public NodeUrls urls(NodeSpec node) {
+        return NodeUrls.of(lab, driver, node);
     }
 
     /** The URL at which clients on this machine reach the node. */
     public String endpoint(NodeSpec node) {
-        return lab.url(driver.reach(node, lab.ports().client()));
+        return lab.url(driver.endpoint(node, lab.ports().client()));
     }
 
     /**
  * Translates a member's advertised URL to the one reachable from this host.
  */
     public String route(String advertised) {
-        return Urls.route(lab, driver, advertised);
+        return NodeUrls.route(lab, driver, advertised);
     }
 
     /**
@@ -364,8 +364,8 @@ public final class LiveLab {
     }
 
     public NodeClient client(NodeSpec node) {
-        var http = transports.computeIfAbsent(tls(Bearer.NAMELESS), NodeClient::transport);
-        return new NodeClient(http, endpoint(node), driver.patience(), login);
+        var http = transports.computeIfAbsent(tls(CertSubject.CLIENT_NO_CN), NodeClient::transport);
+        return new NodeClient(http, endpoint(node), driver.requestTimeout(), login);
     }
 
     /**
@@ -386,9 +386,9 @@ public final class LiveLab {
     /**
  * The same, without lines from before the node's launch, if that position is known.
  */
-    public List<String> lastWords(NodeSpec node, int count) {
+    public List<String> logSinceLaunch(NodeSpec node, int count) {
         var lines = lastLogLines(node, count);
         var mark = launches.get(node);
-        return mark == null ? lines : mark.behind(lines);
+        return mark == null ? lines : mark.linesAfter(lines);
     }
 }

@@ -28,9 +28,9 @@ public record NodeConf(Map<String, String> settings) {
     }
 
     /** The settings of one node of the lab. */
-    public static NodeConf of(Lab lab, Driver driver, NodeSpec node, Bootstrap bootstrap) {
-        var place = driver.place(node);
-        var urls = Urls.of(lab, driver, node);
+    public static NodeConf of(Lab lab, Driver driver, NodeSpec node, BootstrapConfig bootstrap) {
+        var place = driver.location(node);
+        var urls = NodeUrls.of(lab, driver, node);
         var peerHosts =
                 Stream.concat(Stream.of(place.address()), driver.natAddress(node).stream())
                         .toList();
@@ -48,7 +48,7 @@ public record NodeConf(Map<String, String> settings) {
         }
         settings.put("ETCD_INITIAL_CLUSTER_TOKEN", lab.token());
         settings.put("ETCD_INITIAL_CLUSTER_STATE", bootstrap.state());
-        settings.putAll(new TreeMap<>(bootstrap.finding()));
+        settings.putAll(new TreeMap<>(bootstrap.discovery()));
         settings.putAll(lab.settings().variables(node.name()));
         return new NodeConf(settings);
     }
@@ -80,7 +80,7 @@ public record NodeConf(Map<String, String> settings) {
  * A copy with the lab's settings replaced; lines added by others are kept.
  * @param before the variables that the lab has set so far
  */
-    NodeConf retuned(Map<String, String> before, Map<String, String> after) {
+    NodeConf reconfigured(Map<String, String> before, Map<String, String> after) {
         var changed = new LinkedHashMap<>(settings);
         changed.keySet().removeAll(before.keySet());
         changed.putAll(after);

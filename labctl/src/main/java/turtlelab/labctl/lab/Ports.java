@@ -14,7 +14,7 @@ public record Ports(int client, int peer) {
  */
     public static final Ports STANDARD = new Ports(2379, 2380);
 
-    private static final int HIGHEST = 65_535;
+    private static final int MAX_PORT = 65_535;
 
     public Ports {
         check("client", client);
@@ -37,9 +37,9 @@ public record Ports(int client, int peer) {
     }
 
     private static void check(String which, int port) {
-        if (port < 1 || port > HIGHEST) {
+        if (port < 1 || port > MAX_PORT) {
             throw new IllegalArgumentException(
-                    "%s port %d is not between 1 and %d".formatted(which, port, HIGHEST));
+                    "%s port %d is not between 1 and %d".formatted(which, port, MAX_PORT));
         }
     }
 }

@@ -3,7 +3,7 @@ package turtlelab.labctl.lab;
 import java.util.Optional;
 import java.util.Set;
 import turtlelab.drivers.cloud.CloudDriver;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
 
 /**
@@ -23,7 +23,7 @@ public record Seat(int number) {
     /**
  * VMs do not use this host's addresses, and their tools do not support seats.
  */
-    private static final Set<String> ELSEWHERE = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
+    private static final Set<String> UNSUPPORTED_DRIVERS = Set.of(VagrantDriver.NAME, CloudDriver.NAME);
 
     /** The seat of this number; empty for any other text. */
     public static Optional<Seat> parse(String text) {
@@ -43,12 +43,12 @@ public record Seat(int number) {
 
     /**
  * Moves the lab to this seat's addresses; each node keeps its last octet.
- * @throws LabFailure if its nodes are VMs
+ * @throws LabException if its nodes are VMs
  */
-    public Lab take(Lab lab) {
-        if (ELSEWHERE.contains(lab.driver())) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
+    public Lab applyTo(Lab lab) {
+        if (UNSUPPORTED_DRIVERS.contains(lab.driver())) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
                     "the driver %s has no seats: give each lab a folder and a LAB_NET of its own"
                             .formatted(lab.driver()));
         }

@@ -6,48 +6,48 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import turtlelab.classroom.event.Event;
-import turtlelab.classroom.event.Source;
-import turtlelab.classroom.lesson.format.BadLesson;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /**
  * An event source that publishes the learner's progress every second.
  */
-public final class LessonSource implements Source {
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+public final class LessonSource implements LabEventSource {
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
 
-    private final Desk desk;
-    private final Tutor tutor;
+    private final ProgressStore store;
+    private final LessonChecker checker;
 
     public LessonSource(LabFolder folder, Supplier<Optional<LiveLab>> lab) {
-        desk = new Desk(folder);
-        tutor = new Tutor(folder, lab, Programs.ofThisMachine(System.getenv()));
+        store = new ProgressStore(folder);
+        checker = new LessonChecker(folder, lab, ProgramLocator.ofThisMachine(System.getenv()));
     }
 
     @Override
-    public void follow(Consumer<Event> listener) throws InterruptedException {
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         while (true) {
-            look().ifPresent(listener);
-            Clock.SYSTEM.pause(PAUSE);
+            poll().ifPresent(listener);
+            Clock.SYSTEM.pause(POLL_INTERVAL);
         }
     }
 
-    private Optional<Event> look() throws InterruptedException {
+    private Optional<LabEvent> poll() throws InterruptedException {
         try {
             return Optional.of(
-                    tutor.look().map(it -> it.event(desk.notice())).orElseGet(this::none));
-        } catch (BadLesson | LabFailure | UncheckedIOException _) {
+                    checker.check().map(it -> it.event(store.notice())).orElseGet(this::none));
+        } catch (InvalidLessonException | LabException | UncheckedIOException _) {
             return Optional.empty(); // a lesson or a lab is being replaced concurrently
         }
     }
 
-    private Event.Lesson none() {
-        return new Event.Lesson(
+    private LabEvent.Lesson none() {
+        return new LabEvent.Lesson(
                 "",
                 "",
                 "",
@@ -58,6 +58,6 @@ public final class LessonSource implements Source {
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),
-                desk.notice());
+                store.notice());
     }
 }

@@ -3,37 +3,37 @@ package turtlelab.labctl.motion;
 import java.time.Duration;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import turtlelab.classroom.event.Event;
-import turtlelab.classroom.event.Source;
-import turtlelab.join.motion.Pace;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
+import turtlelab.join.motion.ClockSpeed;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
  * An event source that publishes changes of the lab clock's speed.
  */
-record ClockSource(Supplier<LiveLab> lab) implements Source {
+record ClockSource(Supplier<LiveLab> lab) implements LabEventSource {
 
-    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
     @Override
-    public void follow(Consumer<Event> listener) throws InterruptedException {
-        Event told = null;
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
+        LabEvent last = null;
         while (true) {
             var now = lab.get();
             var clock = clock(now);
-            if (!clock.equals(told)) {
-                told = clock;
+            if (!clock.equals(last)) {
+                last = clock;
                 listener.accept(clock);
             }
-            now.time().pause(LOOK);
+            now.time().pause(POLL_INTERVAL);
         }
     }
 
-    private static Event clock(LiveLab lab) {
-        var words = new PaceWords(lab);
-        var pace = lab.lodge().pace();
-        var obstacle = words.obstacle().filter(_ -> pace == Pace.FULL);
-        return new Event.Clock(
-                pace.rate(), obstacle.isEmpty(), obstacle.orElseGet(() -> words.remark(pace)));
+    private static LabEvent clock(LiveLab lab) {
+        var messages = new SlowMotionMessages(lab);
+        var clockSpeed = lab.faultDaemon().pace();
+        var obstacle = messages.unsupportedReason().filter(_ -> clockSpeed == ClockSpeed.FULL);
+        return new LabEvent.Clock(
+                clockSpeed.rate(), obstacle.isEmpty(), obstacle.orElseGet(() -> messages.details(clockSpeed)));
     }
 }

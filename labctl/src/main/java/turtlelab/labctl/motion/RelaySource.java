@@ -8,61 +8,61 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import turtlelab.classroom.event.Event;
-import turtlelab.classroom.event.Source;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.event.LabEventSource;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.relay.Link;
-import turtlelab.labctl.relay.Lookout;
-import turtlelab.labctl.relay.Passing;
-import turtlelab.labctl.warden.GateLine;
+import turtlelab.labctl.relay.RelayLink;
+import turtlelab.labctl.relay.TrafficObserver;
+import turtlelab.labctl.relay.MessageEvent;
+import turtlelab.labctl.warden.RelayControlClient;
 
 /**
  * An event source for the messages and bytes at the lab's relays. It reconnects when the fault daemon restarts.
  */
-record RelaySource(Supplier<LiveLab> lab) implements Source {
+record RelaySource(Supplier<LiveLab> lab) implements LabEventSource {
 
-    private static final Duration LOOK = Duration.ofMillis(50);
-    private static final Duration AGAIN = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+    private static final Duration SLOW_INTERVAL = Duration.ofMillis(500);
 
     @Override
-    public void follow(Consumer<Event> listener) throws InterruptedException {
+    public void follow(Consumer<LabEvent> listener) throws InterruptedException {
         while (true) {
-            var held = new HashMap<Long, Passing>();
-            try (var gate = new GateLine(lab.get().lodge())) {
+            var held = new HashMap<Long, MessageEvent>();
+            try (var control = new RelayControlClient(lab.get().faultDaemon())) {
                 while (true) {
-                    var news = gate.news();
-                    tell(news, held, listener);
-                    lab.get().time().pause(news.races() ? AGAIN : LOOK);
+                    var traffic = control.pollTraffic();
+                    emit(traffic, held, listener);
+                    lab.get().time().pause(traffic.races() ? SLOW_INTERVAL : POLL_INTERVAL);
                 }
             } catch (IOException _) { // the fault daemon is gone, and its held messages with it
                 if (!Thread.currentThread().isInterrupted()) {
                     held.values().forEach(it -> listener.accept(event(it.lost())));
                 }
             }
-            lab.get().time().pause(AGAIN);
+            lab.get().time().pause(SLOW_INTERVAL);
         }
     }
 
-    private void tell(Lookout.News news, Map<Long, Passing> held, Consumer<Event> listener) {
+    private void emit(TrafficObserver.Update traffic, Map<Long, MessageEvent> held, Consumer<LabEvent> listener) {
         var nodes = lab.get().lab().nodes().stream().map(NodeSpec::name).toList();
-        Predicate<Link> isOurs = it -> nodes.contains(it.from()) && nodes.contains(it.to());
-        for (var message : news.messages()) {
+        Predicate<RelayLink> isOurs = it -> nodes.contains(it.from()) && nodes.contains(it.to());
+        for (var message : traffic.messages()) {
             if (held.remove(message.number()) != null || isOurs.test(message.link())) {
-                if (message.fate() == Passing.Fate.HELD) {
+                if (message.fate() == MessageEvent.Status.HELD) {
                     held.put(message.number(), message);
                 }
                 listener.accept(event(message));
             }
         }
-        news.flows().stream()
+        traffic.flows().stream()
                 .filter(it -> isOurs.test(it.link()))
-                .map(it -> new Event.Flow(it.link().from(), it.link().to(), it.kinds(), it.bytes()))
+                .map(it -> new LabEvent.Flow(it.link().from(), it.link().to(), it.kinds(), it.bytes()))
                 .forEach(listener);
     }
 
-    private static Event event(Passing message) {
-        return new Event.Message(
+    private static LabEvent event(MessageEvent message) {
+        return new LabEvent.Message(
                 message.number(),
                 message.link().from(),
                 message.link().to(),
@@ -71,7 +71,7 @@ record RelaySource(Supplier<LiveLab> lab) implements Source {
                 message.index(),
                 message.entries(),
                 message.sent(),
-                Optional.of(message.arrives()).filter(_ -> message.fate() == Passing.Fate.PASSED),
-                Event.Fate.valueOf(message.fate().name()));
+                Optional.of(message.arrives()).filter(_ -> message.fate() == MessageEvent.Status.PASSED),
+                LabEvent.Delivery.valueOf(message.fate().name()));
     }
 }

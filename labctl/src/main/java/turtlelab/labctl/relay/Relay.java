@@ -15,31 +15,31 @@ import java.util.function.Function;
  */
 public final class Relay implements AutoCloseable {
 
-    private static final int MOST_CONNECTIONS = 512;
+    private static final int MAX_CONNECTIONS = 512;
 
-    private final ServerSocketChannel door;
-    private final InetSocketAddress behind;
-    private final Function<InetSocketAddress, Link> links;
-    private final Sky sky;
-    private final Gate gate;
-    private final Set<Passage> passages = ConcurrentHashMap.newKeySet();
+    private final ServerSocketChannel listener;
+    private final InetSocketAddress upstream;
+    private final Function<InetSocketAddress, RelayLink> links;
+    private final LinkFaultTable faultTable;
+    private final MessageHoldQueue holdQueue;
+    private final Set<RelayConnection> connections = ConcurrentHashMap.newKeySet();
 
     /**
  * Starts accepting connections.
- * @param door a bound socket
+ * @param listener a bound socket
  * @param links maps a client's address to the link of its connection
  */
     public Relay(
-            ServerSocketChannel door,
-            InetSocketAddress behind,
-            Function<InetSocketAddress, Link> links,
-            Sky sky,
-            Gate gate) {
-        this.door = door;
-        this.behind = behind;
+            ServerSocketChannel listener,
+            InetSocketAddress upstream,
+            Function<InetSocketAddress, RelayLink> links,
+            LinkFaultTable faultTable,
+            MessageHoldQueue holdQueue) {
+        this.listener = listener;
+        this.upstream = upstream;
         this.links = links;
-        this.sky = sky;
-        this.gate = gate;
+        this.faultTable = faultTable;
+        this.holdQueue = holdQueue;
         Thread.ofPlatform().daemon().name("relay-accept").start(this::acceptAll);
     }
 
@@ -47,53 +47,53 @@ public final class Relay implements AutoCloseable {
  * Returns false if the relay has failed or its node is down.
  */
     public boolean isOpen() {
-        return door.isOpen();
+        return listener.isOpen();
     }
 
     private void acceptAll() {
-        try (door) {
+        try (listener) {
             while (true) {
-                admit(door.accept());
+                admit(listener.accept());
             }
         } catch (IOException _) { // isOpen reports it
             return;
         }
     }
 
-    private void admit(SocketChannel caller) throws IOException {
-        if (passages.size() >= MOST_CONNECTIONS) {
-            caller.close();
+    private void admit(SocketChannel client) throws IOException {
+        if (connections.size() >= MAX_CONNECTIONS) {
+            client.close();
             return;
         }
-        var address = (InetSocketAddress) caller.getRemoteAddress();
-        var passage = new Passage(caller, () -> links.apply(address));
-        passages.add(passage);
-        Thread.ofPlatform().daemon().name("relay-downstream").start(() -> serve(passage));
+        var address = (InetSocketAddress) client.getRemoteAddress();
+        var connection = new RelayConnection(client, () -> links.apply(address));
+        connections.add(connection);
+        Thread.ofPlatform().daemon().name("relay-downstream").start(() -> serve(connection));
     }
 
     /**
  * Nodes detect a dead peer by a refused connection, so the listener closes once the node is down.
  */
-    private void serve(Passage passage) {
+    private void serve(RelayConnection connection) {
         try {
-            if (!passage.serve(behind, sky, gate)) {
-                door.close();
+            if (!connection.serve(upstream, faultTable, holdQueue)) {
+                listener.close();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
-            passages.remove(passage);
+            connections.remove(connection);
         }
     }
 
     /**
  * Resets the connections that carry one of these links.
  */
-    public void reset(Collection<Link> which) {
+    public void reset(Collection<RelayLink> which) {
         if (!which.isEmpty()) {
-            passages.stream()
-                    .filter(it -> which.contains(it.link()) || which.contains(it.link().back()))
-                    .forEach(Passage::reset);
+            connections.stream()
+                    .filter(it -> which.contains(it.link()) || which.contains(it.link().reversed()))
+                    .forEach(RelayConnection::reset);
         }
     }
 
@@ -102,6 +102,6 @@ public final class Relay implements AutoCloseable {
  */
     @Override
     public void close() throws IOException {
-        door.close();
+        listener.close();
     }
 }

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A progress display for terminals: one line per node, rewritten in place.
  */
-public final class LiveProgress implements Progress {
+public final class LiveProgress implements ProgressReporter {
 
     private static final String UP_AND_CLEAR_LINE = "\033[1A\033[2K";
 
@@ -42,10 +42,10 @@ public final class LiveProgress implements Progress {
     }
 
     private void redraw(String above) {
-        var picture = new StringBuilder(UP_AND_CLEAR_LINE.repeat(drawn)).append(above);
-        stages.forEach((node, stage) -> picture.append(line(node, stage)));
+        var screen = new StringBuilder(UP_AND_CLEAR_LINE.repeat(drawn)).append(above);
+        stages.forEach((node, stage) -> screen.append(line(node, stage)));
         drawn = stages.size();
-        out.print(picture);
+        out.print(screen);
         out.flush();
     }
 

@@ -7,7 +7,7 @@ import java.util.Map;
 /**
  * A progress display for logs and pipes: one line for each change of stage.
  */
-public final class PlainProgress implements Progress {
+public final class PlainProgress implements ProgressReporter {
 
     private final PrintStream out;
     private final Map<String, String> stages = new HashMap<>();

@@ -7,10 +7,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.CommandFailed;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * The capabilities of the user's terminal.
@@ -20,37 +20,37 @@ import turtlelab.join.base.Streams;
  */
 public record Terminal(boolean live, boolean colours, int width) {
 
-    private static final int ANY_WIDTH = 10_000;
-    private static final int USUAL_WIDTH = 80;
-    private static final int LEAST_WIDTH = 40;
+    private static final int UNLIMITED_WIDTH = 10_000;
+    private static final int DEFAULT_WIDTH = 80;
+    private static final int MIN_WIDTH = 40;
 
     /**
  * No terminal: all output goes to files and pipes.
  */
     public static Terminal none() {
-        return new Terminal(false, false, ANY_WIDTH);
+        return new Terminal(false, false, UNLIMITED_WIDTH);
     }
 
     /** The terminal behind these streams, if there is one. */
-    public static Terminal of(Streams streams, Map<String, String> environment) {
-        if (!streams.areOfProcess() || "dumb".equals(environment.get("TERM"))) {
+    public static Terminal of(StdStreams streams, Map<String, String> environment) {
+        if (!streams.areInheritable() || "dumb".equals(environment.get("TERM"))) {
             return none();
         }
         boolean out = isTerminal(1);
         boolean err = isTerminal(2);
         boolean colours = out && environment.getOrDefault("NO_COLOR", "").isEmpty();
-        return new Terminal(err, colours, out || err ? columns(environment) : ANY_WIDTH);
+        return new Terminal(err, colours, out || err ? columns(environment) : UNLIMITED_WIDTH);
     }
 
     /** Whether results go to a terminal, and not into a file or a pipe. */
-    public static boolean isOutput(Streams streams) {
-        return streams.areOfProcess() && isTerminal(1);
+    public static boolean isOutput(StdStreams streams) {
+        return streams.areInheritable() && isTerminal(1);
     }
 
     /**
  * The progress display that suits this terminal.
  */
-    public Progress progress(Streams streams) {
+    public ProgressReporter progress(StdStreams streams) {
         return live ? new LiveProgress(streams.err(), width) : new PlainProgress(streams.err());
     }
 
@@ -64,11 +64,11 @@ public record Terminal(boolean live, boolean colours, int width) {
     }
 
     private static int columns(Map<String, String> environment) {
-        var told = environment.get("COLUMNS");
-        var text = told == null ? size() : told;
+        var configured = environment.get("COLUMNS");
+        var text = configured == null ? size() : configured;
         return text.matches("[0-9]{1,4}")
-                ? Math.max(LEAST_WIDTH, Integer.parseInt(text))
-                : USUAL_WIDTH;
+                ? Math.max(MIN_WIDTH, Integer.parseInt(text))
+                : DEFAULT_WIDTH;
     }
 
     /**
@@ -77,9 +77,9 @@ public record Terminal(boolean live, boolean colours, int width) {
     private static String size() {
         var shell = new LocalShell(Duration.ofSeconds(2));
         try {
-            var output = shell.run(Command.of("/bin/sh", "-c", "stty size </dev/tty"));
+            var output = shell.run(ShellCommand.of("/bin/sh", "-c", "stty size </dev/tty"));
             return output.out().strip().replaceAll("^[0-9]+ ", "");
-        } catch (CommandFailed _) {
+        } catch (CommandFailedException _) {
             return "";
         }
     }

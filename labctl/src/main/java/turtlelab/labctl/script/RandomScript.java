@@ -7,20 +7,20 @@ import java.util.SplittableRandom;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
-import turtlelab.labctl.fault.kind.Wish;
+import turtlelab.labctl.fault.kind.FaultSpec;
 
 /**
  * A generator of random fault scripts, deterministic for a seed and kind of lab. The faults preserve quorum and stay within the cluster's guarantees: no fast clock, for example.
- * @param possible whether the lab supports a fault
+ * @param supported whether the lab supports a fault
  */
-public record RandomScript(long seed, Duration length, Predicate<Wish> possible) {
+public record RandomScript(long seed, Duration length, Predicate<FaultSpec> supported) {
 
     public static final String NAME = "random";
 
     /**
  * Every second fault is one of these, which always have an effect.
  */
-    private static final List<String> HARD =
+    private static final List<String> DISRUPTIVE =
             List.of(
                     "kill leader",
                     "pause leader",
@@ -56,30 +56,30 @@ public record RandomScript(long seed, Duration length, Predicate<Wish> possible)
                     "clock-jump all +1h, every 500ms",
                     "clock-offset all -10m");
 
-    public Script script() {
-        return ScriptText.read("%s --seed %d".formatted(NAME, seed), text());
+    public FaultScript script() {
+        return ScriptParser.parse("%s --seed %d".formatted(NAME, seed), text());
     }
 
     public String text() {
-        var chance = new SplittableRandom(seed);
+        var random = new SplittableRandom(seed);
         var text = new StringBuilder("about: Random faults, seed %d.%n".formatted(seed));
         for (long at = 3, round = 0; round == 0 || at + 4 <= length.toSeconds(); round++) {
-            var fault = pick(round % 2 == 0 ? HARD : OTHERS, chance).orElse("kill leader");
+            var fault = pick(round % 2 == 0 ? DISRUPTIVE : OTHERS, random).orElse("kill leader");
             // etcd 3.4 may expire a lease early if paused for longer than its TTL.
-            int seconds = fault.startsWith("pause") ? 3 : chance.nextInt(3, 6);
-            var mild = pick(MILD, chance).filter(_ -> chance.nextInt(3) == 0);
+            int seconds = fault.startsWith("pause") ? 3 : random.nextInt(3, 6);
+            var mild = pick(MILD, random).filter(_ -> random.nextInt(3) == 0);
             for (var each : Stream.concat(mild.stream(), Stream.of(fault)).toList()) {
                 text.append("at %ds: %s, for %ds%n".formatted(at, each, seconds));
             }
-            at += seconds + chance.nextInt(2, 4);
+            at += seconds + random.nextInt(2, 4);
         }
         return text.toString();
     }
 
-    private Optional<String> pick(List<String> faults, RandomGenerator chance) {
-        var able = faults.stream().filter(it -> possible.test(Wish.parse(it))).toList();
-        return able.isEmpty()
+    private Optional<String> pick(List<String> faults, RandomGenerator random) {
+        var candidates = faults.stream().filter(it -> supported.test(FaultSpec.parse(it))).toList();
+        return candidates.isEmpty()
                 ? Optional.empty()
-                : Optional.of(able.get(chance.nextInt(able.size())));
+                : Optional.of(candidates.get(random.nextInt(candidates.size())));
     }
 }

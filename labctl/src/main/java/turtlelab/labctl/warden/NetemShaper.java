@@ -5,23 +5,23 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.drivers.api.Capability;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.labctl.fault.kind.Climate;
-import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.fault.kind.EffectiveFaults;
+import turtlelab.labctl.fault.kind.FaultKind;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.relay.Link;
-import turtlelab.labctl.relay.Weather;
+import turtlelab.labctl.relay.RelayLink;
+import turtlelab.labctl.relay.LinkFaults;
 
 /**
  * Injects latency on machines: a netem queue for each delayed link, at the sender. Other traffic,
  * such as ssh, matches no filter and passes at once.
  */
-final class NetemShaper implements Post.Matter<List<String>> {
+final class NetemShaper implements NodeUpdater.Injector<List<String>> {
 
     /**
  * Clients may arrive on any device. The handle distinguishes our queues from an administrator's.
@@ -40,20 +40,20 @@ final class NetemShaper implements Post.Matter<List<String>> {
             """;
 
     @Override
-    public Kind.Effect effect() {
-        return Kind.Effect.RELAY;
+    public FaultKind.Effect effect() {
+        return FaultKind.Effect.RELAY;
     }
 
     @Override
-    public Optional<List<String>> wanted(LiveLab lab, NodeSpec node, Climate climate) {
+    public Optional<List<String>> desired(LiveLab lab, NodeSpec node, EffectiveFaults effective) {
         return hasNetem(lab)
-                ? Optional.of(commands(lab.lab(), node, climate.weather()))
+                ? Optional.of(commands(lab.lab(), node, effective.linkFaults()))
                         .filter(it -> !it.isEmpty())
                 : Optional.empty();
     }
 
     /** The lines for {@code tc -batch}; none when no link of this node is delayed. */
-    static List<String> commands(Lab lab, NodeSpec node, Map<Link, Weather> links) {
+    static List<String> commands(Lab lab, NodeSpec node, Map<RelayLink, LinkFaults> links) {
         var commands = new ArrayList<String>();
         for (var peer : lab.nodes()) {
             var matches =
@@ -64,14 +64,14 @@ final class NetemShaper implements Post.Matter<List<String>> {
                                                     .formatted(peer.vm(), end, lab.ports().peer()));
             addQueue(
                     commands,
-                    links.getOrDefault(new Link(node.name(), peer.name()), Weather.FAIR),
+                    links.getOrDefault(new RelayLink(node.name(), peer.name()), LinkFaults.NONE),
                     matches.toList());
         }
         // netem delays only what is sent, so a response also bears the latency of its request.
-        var requests = new Link(Link.CLIENTS, node.name());
+        var requests = new RelayLink(RelayLink.CLIENTS, node.name());
         var roundTrip =
-                links.getOrDefault(requests, Weather.FAIR)
-                        .and(links.getOrDefault(requests.back(), Weather.FAIR));
+                links.getOrDefault(requests, LinkFaults.NONE)
+                        .and(links.getOrDefault(requests.reversed(), LinkFaults.NONE));
         addQueue(
                 commands,
                 roundTrip,
@@ -82,7 +82,7 @@ final class NetemShaper implements Post.Matter<List<String>> {
         return commands;
     }
 
-    private static void addQueue(List<String> commands, Weather link, List<String> matches) {
+    private static void addQueue(List<String> commands, LinkFaults link, List<String> matches) {
         if (link.delay().isZero() && link.jitter().isZero()) {
             return;
         }
@@ -102,7 +102,7 @@ final class NetemShaper implements Post.Matter<List<String>> {
     }
 
     @Override
-    public boolean tell(
+    public boolean apply(
             LiveLab lab,
             NodeSpec node,
             Optional<NodeProcess> daemon,
@@ -114,8 +114,8 @@ final class NetemShaper implements Post.Matter<List<String>> {
         var output = shell.run(script(wanted.orElse(List.of())));
         if (!output.succeeded()) {
             shell.run(script(List.of())); // tc has applied the lines before the failed one
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     ("tc fails (%s): the machine needs tc and the kernel module sch_netem, which"
                          + " `bootstrap/dependencies.sh faults` or `vagrant provision` installs")
                             .formatted(output.err().lines().findFirst().orElse("")));
@@ -123,12 +123,12 @@ final class NetemShaper implements Post.Matter<List<String>> {
         return true;
     }
 
-    private static Command script(List<String> commands) {
-        return Command.of(
+    private static ShellCommand script(List<String> commands) {
+        return ShellCommand.of(
                 "/bin/sh", "-ec", SCRIPT.replace("COMMANDS", String.join("\n", commands)));
     }
 
     private static boolean hasNetem(LiveLab lab) {
-        return lab.driver().capabilities().contains(Capability.NETEM);
+        return lab.driver().capabilities().contains(DriverCapability.NETEM);
     }
 }

@@ -13,14 +13,14 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.join.base.Clock;
 import turtlelab.join.tls.Tls;
-import turtlelab.labctl.bench.work.ClosedLoop;
-import turtlelab.labctl.bench.work.Connections;
-import turtlelab.labctl.bench.work.Load;
-import turtlelab.labctl.bench.work.Targets;
+import turtlelab.labctl.bench.work.GrpcLoadLoop;
+import turtlelab.labctl.bench.work.BenchConnections;
+import turtlelab.labctl.bench.work.UnaryLoad;
+import turtlelab.labctl.bench.work.BenchTargets;
 import turtlelab.labctl.client.KeyValueClient;
 import turtlelab.labctl.client.NodeClient;
 
@@ -28,37 +28,37 @@ import turtlelab.labctl.client.NodeClient;
  * A benchmark of the event latency of {@code labctl view}, and its cost in cluster throughput.
  */
 final class ViewCost {
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final Duration TURN = Duration.ofSeconds(2);
-    private static final int TURNS = 32;
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Duration ROUND = Duration.ofSeconds(2);
+    private static final int ROUNDS = 32;
     private static final int WRITES = 40;
 
     private ViewCost() {}
 
     /** Takes the view's process ID, the URL of its events, and the members' URLs. */
-    public static void main(String[] words) throws Exception {
-        var urls = List.of(words).subList(2, words.length);
+    public static void main(String[] args) throws Exception {
+        var urls = List.of(args).subList(2, args.length);
         var keys = new LinkedBlockingQueue<Long>(1);
-        var events = URI.create(words[1]).toURL().openStream();
+        var events = URI.create(args[1]).toURL().openStream();
         var lines = new BufferedReader(new InputStreamReader(events, UTF_8)).lines();
         Thread.startVirtualThread(
                 () ->
                         lines.filter(it -> it.contains("\"key\":\"late\",\"value\""))
                                 .forEach(_ -> keys.add(System.nanoTime())));
-        lateness(urls.getFirst(), keys);
-        try (var connections = Connections.open(new Targets(urls, Tls.NONE), urls.size())) {
-            rates(words[0], connections);
+        measureLatency(urls.getFirst(), keys);
+        try (var connections = BenchConnections.open(new BenchTargets(urls, Tls.NONE), urls.size())) {
+            measureThroughput(args[0], connections);
         }
     }
 
-    private static void lateness(String url, BlockingQueue<Long> keys) throws InterruptedException {
-        var node = new KeyValueClient(new NodeClient(NodeClient.transport(), url, LIMIT));
+    private static void measureLatency(String url, BlockingQueue<Long> keys) throws InterruptedException {
+        var node = new KeyValueClient(new NodeClient(NodeClient.transport(), url, TIMEOUT));
         var late = new long[WRITES];
         for (int i = 0; i < WRITES; i++) {
             Clock.SYSTEM.pause(Duration.ofMillis(150));
-            var _ = node.put("late", "v" + i).found().orElseThrow();
+            var _ = node.put("late", "v" + i).toOptional().orElseThrow();
             long answered = System.nanoTime();
-            long told = Objects.requireNonNull(keys.poll(LIMIT.toSeconds(), TimeUnit.SECONDS));
+            long told = Objects.requireNonNull(keys.poll(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
             late[i] = Duration.ofNanos(told - answered).toMillis();
         }
         Arrays.sort(late);
@@ -70,30 +70,30 @@ final class ViewCost {
     /**
  * The view is paused in half of the rounds (on, off, off, on), so that a trend cancels out.
  */
-    private static void rates(String pid, Connections connections) throws InterruptedException {
+    private static void measureThroughput(String pid, BenchConnections connections) throws InterruptedException {
         var _ = puts(connections, Duration.ofSeconds(45)); // JIT warm-up
         var sums = new double[2];
-        for (int turn = 0; turn < TURNS; turn++) {
+        for (int turn = 0; turn < ROUNDS; turn++) {
             int stands = (turn + 1) / 2 % 2;
             signal(stands == 1 ? "-STOP" : "-CONT", pid);
-            sums[stands] += puts(connections, TURN);
+            sums[stands] += puts(connections, ROUND);
         }
         signal("-CONT", pid);
         System.out.printf(
                 "view: %.0f puts a second with it, %.0f without%n",
-                2 * sums[0] / TURNS, 2 * sums[1] / TURNS);
+                2 * sums[0] / ROUNDS, 2 * sums[1] / ROUNDS);
     }
 
-    private static double puts(Connections connections, Duration length)
+    private static double puts(BenchConnections connections, Duration length)
             throws InterruptedException {
         var count = new AtomicLong();
         var _ =
-                new ClosedLoop(Load.Put.of(64), connections, LIMIT)
-                        .run(ClosedLoop.Bound.of(length), _ -> count.incrementAndGet());
+                new GrpcLoadLoop(UnaryLoad.Put.of(64), connections, TIMEOUT)
+                        .run(GrpcLoadLoop.Bound.of(length), _ -> count.incrementAndGet());
         return (double) count.get() / length.toSeconds();
     }
 
     private static void signal(String signal, String pid) {
-        var _ = new LocalShell(LIMIT).expect(Command.of("sh", "-c", "kill " + signal + " " + pid));
+        var _ = new LocalShell(TIMEOUT).expect(ShellCommand.of("sh", "-c", "kill " + signal + " " + pid));
     }
 }

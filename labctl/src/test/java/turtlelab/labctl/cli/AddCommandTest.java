@@ -11,7 +11,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -24,13 +24,13 @@ class AddCommandTest {
     @AutoClose private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
-    void raise() throws IOException {
+    void createLab() throws IOException {
         TestLabs.writeFile(folder, 81, 1);
         assertThat(labctl("up").exitCode()).isZero();
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, driver, words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
     }
 
     private List<Path> kept() throws IOException {
@@ -40,7 +40,7 @@ class AddCommandTest {
     }
 
     @Test
-    void aNewcomerGetsItsVote() {
+    void aNewNodeIsPromotedToVoter() {
         var added = labctl("add", "turtle2");
         assertThat(added.exitCode()).as(added.err()).isZero();
         assertThat(added.out()).isEqualTo("turtle2 http://127.2.81.3:2379\n");
@@ -49,7 +49,7 @@ class AddCommandTest {
     }
 
     @Test
-    void aNewcomerWithoutANameGetsTheNextFreeOne() {
+    void aNewNodeWithoutANameGetsTheNextFreeOne() {
         assertThat(labctl("add").out()).isEqualTo("turtle2 http://127.2.81.3:2379\n");
         assertThat(labctl("add", "turtle4").out()).startsWith("turtle4 ");
         assertThat(labctl("add").out()).startsWith("turtle5 ");
@@ -59,7 +59,7 @@ class AddCommandTest {
  * For example, its port is in use. The cluster and the lab stay unchanged.
  */
     @Test
-    void aLearnerThatNeverComesIsRemovedAgain() {
+    void aLearnerThatNeverStartsIsRemovedAgain() {
         driver.dying.add("turtle2");
         var added = labctl("add", "turtle2");
         assertThat(added.exitCode()).isEqualTo(4);
@@ -73,7 +73,7 @@ class AddCommandTest {
     }
 
     @Test
-    void itCanBeAddedAgainOnceItsTroubleIsOver() {
+    void itCanBeAddedAgainOnceTheCauseIsFixed() {
         driver.dying.add("turtle2");
         assertThat(labctl("add", "turtle2").exitCode()).isEqualTo(4);
         driver.dying.clear();
@@ -98,9 +98,9 @@ class AddCommandTest {
     }
 
     @Test
-    void aNameThatIsThereIsRefusedAndAnotherAskedFor() {
-        var words = new ArrayList<>(List.of("add", "turtle1"));
-        var added = labctl(words.toArray(String[]::new));
+    void aDuplicateNameIsRefused() {
+        var args = new ArrayList<>(List.of("add", "turtle1"));
+        var added = labctl(args.toArray(String[]::new));
         assertThat(added.exitCode()).isEqualTo(2);
         assertThat(added.err()).contains("has a node 'turtle1' already: name another");
         assertThat(driver.learners).isEmpty();

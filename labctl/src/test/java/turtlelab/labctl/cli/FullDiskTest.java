@@ -11,7 +11,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.local.LocalDriver;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 
 /**
  * Tests that simulate a full disk with links to {@code /dev/full}.
@@ -38,11 +38,11 @@ class FullDiskTest {
         state = Files.createDirectory(folder.resolve(".lab"));
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, new LocalDriver(state), words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, new LocalDriver(state), args);
     }
 
-    private static void assertTold(Called up) {
+    private static void assertReported(LabctlRun up) {
         assertThat(up.exitCode()).isEqualTo(4);
         assertThat(up.err())
                 .contains("labctl: the disk is full (")
@@ -51,9 +51,9 @@ class FullDiskTest {
     }
 
     @Test
-    void aLabThatCannotBeRecordedIsNotRaised() throws IOException {
+    void aLabThatCannotBeRecordedIsNotCreated() throws IOException {
         var record = Files.createSymbolicLink(state.resolve("lab.json.new"), FULL);
-        assertTold(labctl("up"));
+        assertReported(labctl("up"));
         assertThat(state.resolve("turtle1")).doesNotExist();
         assertThat(record).as("the half-written file").doesNotExist();
     }
@@ -62,7 +62,7 @@ class FullDiskTest {
     void aNodeThatCannotBeProvisionedLetsNoneStartAndDownRemovesTheOthers() throws IOException {
         var node = Files.createDirectory(state.resolve("turtle2"));
         Files.createSymbolicLink(node.resolve("turtled.conf.new"), FULL);
-        assertTold(labctl("up"));
+        assertReported(labctl("up"));
         assertThat(state.resolve("turtle1/provisioned")).exists();
         assertThat(state.resolve("turtle1/pid")).doesNotExist();
         assertThat(labctl("start").err()).contains("not provisioned yet: turtle2");

@@ -14,10 +14,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.api.Capability;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -31,12 +31,12 @@ class LabctlTest {
         TestLabs.writeFile(folder, 1, 3);
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, driver, words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
     }
 
     @Test
-    void upRaisesAllNodesAndSaysWhereTheyAnswer() {
+    void upStartsAllNodesAndPrintsTheirEndpoints() {
         var up = labctl("up");
         assertThat(up.err()).contains("turtle2: healthy");
         assertThat(up.exitCode()).isZero();
@@ -52,7 +52,7 @@ class LabctlTest {
     }
 
     @Test
-    void upLooksBeforeItMakesAnything() throws IOException {
+    void upRunsPreflightChecksBeforeCreatingAnything() throws IOException {
         try (var _ = new ServerSocket(2379, 1, InetAddress.ofLiteral("127.2.1.3"))) {
             var up = labctl("up");
             assertThat(up.exitCode()).isEqualTo(2);
@@ -77,7 +77,7 @@ class LabctlTest {
     }
 
     @Test
-    void aNodeThatTheClusterGoesOnWithoutIsShownWithTheCure() {
+    void aNodeThatTheClusterRunsWithoutIsShownWithTheFix() {
         labctl("up");
         labctl("kill", "turtle3");
         driver.remove(driver.id("127.2.1.4"));
@@ -123,7 +123,7 @@ class LabctlTest {
     }
 
     @Test
-    void theLabStaysAsItWasRaisedWhateverItsFileSaysLater() throws IOException {
+    void laterEditsOfTheFileDoNotChangeAnExistingLab() throws IOException {
         labctl("up", "--nodes", "1");
         Files.writeString(folder.resolve("lab.yaml"), "broken: [");
         assertThat(labctl("status").out()).contains("turtle1").doesNotContain("turtle2");
@@ -142,10 +142,10 @@ class LabctlTest {
         TestLabs.writeFile(folder, 1, 99);
         assertRefused(labctl("up"), "99 nodes in ");
         assertRefused(
-                Called.labctl(folder, driver, Map.of("TURTLES", "4"), "up"), "TURTLES=4 in the");
+                LabctlRun.labctl(folder, driver, Map.of("TURTLES", "4"), "up"), "TURTLES=4 in the");
     }
 
-    private void assertRefused(Called up, String reason) {
+    private void assertRefused(LabctlRun up, String reason) {
         assertThat(up.exitCode()).isEqualTo(1);
         assertThat(up.err()).startsWith("labctl: " + reason).contains("1, 3, 5 or 7");
         assertThat(driver.acts).isEmpty();
@@ -153,7 +153,7 @@ class LabctlTest {
     }
 
     @Test
-    void aLabThatHasGrownToAnEvenNumberIsHealedAllTheSame() {
+    void aLabThatHasGrownToAnEvenNumberIsStillHealed() {
         var grown = LabFile.read(folder.resolve("lab.yaml")).withNodes(4);
         new LabFolder(folder.resolve(".lab")).record(grown);
         assertThat(labctl("up").exitCode()).isZero();
@@ -186,7 +186,7 @@ class LabctlTest {
     }
 
     @Test
-    void whoeverNamesTheLeaderWaitsForAnElection() {
+    void targetingTheLeaderWaitsForAnElection() {
         labctl("up");
         driver.questionsToElection.set(7);
         assertThat(labctl("kill", "leader").err()).contains("turtle1: killed");
@@ -195,7 +195,7 @@ class LabctlTest {
     @Test
     void aDriverThatCannotPauseIsNotAskedTo() {
         labctl("up");
-        driver.capabilities.remove(Capability.PAUSE);
+        driver.capabilities.remove(DriverCapability.PAUSE);
         assertThat(labctl("pause", "turtle1").exitCode()).isEqualTo(2);
         assertThat(driver.acts).doesNotContain("SIGSTOP turtle1");
     }
@@ -223,9 +223,9 @@ class LabctlTest {
     }
 
     @Test
-    void stopTellsOfDaemonsThatDoNotEnd() {
+    void stopReportsDaemonsThatDoNotExit() {
         labctl("up");
-        driver.stubborn.add("turtle2");
+        driver.ignoringSigterm.add("turtle2");
         var stop = labctl("stop", "--timeout", "3");
         assertThat(stop.exitCode()).isEqualTo(4);
         assertThat(stop.err()).contains("still running 3 s after SIGTERM: turtle2");
@@ -257,7 +257,7 @@ class LabctlTest {
     }
 
     @Test
-    void aVerbThatNeedsALabSaysHowToGetOne() {
+    void aCommandThatNeedsALabSaysHowToGetOne() {
         var status = labctl("status");
         assertThat(status.exitCode()).isEqualTo(1);
         assertThat(status.err()).contains("labctl up");
@@ -272,7 +272,7 @@ class LabctlTest {
     }
 
     @Test
-    void optionsOfTheLabMayStandBeforeTheVerbToo() {
+    void labOptionsMayPrecedeTheCommand() {
         labctl("up");
         var behind = labctl("config", "turtle1", "--driver", "recording", "--engine=etcd");
         assertThat(behind.exitCode()).isZero();
@@ -285,7 +285,7 @@ class LabctlTest {
     }
 
     @Test
-    void ctlSpeaksToTheLabUnlessItIsToldToSpeakToOthers() {
+    void ctlConnectsToTheLabUnlessEndpointsAreGiven() {
         assertThat(ctl("get", "-q", "one")).contains("127.0.0.1:2379");
         labctl("up");
         assertThat(ctl("get", "-q", "one")).contains("127.2.1.2:2379").contains("127.2.1.4:2379");
@@ -295,20 +295,20 @@ class LabctlTest {
                 .doesNotContain("127.2.1.2");
     }
 
-    private String ctl(String... words) {
+    private String ctl(String... args) {
         var all = new ArrayList<>(List.of("ctl", "--debug", "--no-sync"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         return labctl(all.toArray(String[]::new)).err();
     }
 
     @Test
-    void wordsWithoutAVerbAreToldSo() {
+    void aMissingCommandIsReported() {
         assertThat(labctl("--lab", "lab.yaml").err()).contains("labctl: no command");
         assertThat(labctl("--frob").err()).contains("labctl: no command");
     }
 
     @Test
-    void everyVerbHasHelpWithAnExample() {
+    void everyCommandHasHelpWithAnExample() {
         var verbs = labctl("help").out().lines().filter(line -> line.matches("  [a-z]+ .*"));
         for (var verb : verbs.map(line -> line.strip().replaceFirst(" .*", "")).toList()) {
             var help = labctl("help", verb);

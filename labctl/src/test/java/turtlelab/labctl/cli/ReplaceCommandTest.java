@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -21,18 +21,18 @@ class ReplaceCommandTest {
     @AutoClose private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
-    void raise() throws IOException {
+    void createLab() throws IOException {
         TestLabs.writeFile(folder, 82, 3);
         assertThat(labctl("up").exitCode()).isZero();
         driver.acts.clear();
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, driver, words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
     }
 
     @Test
-    void statusNamesTheMemberWithWrongDataAndItsCure() {
+    void statusNamesTheCorruptMemberAndTheFix() {
         driver.corrupt.add("turtle3");
         var status = labctl("status");
         assertThat(status.exitCode()).isEqualTo(5);
@@ -74,7 +74,7 @@ class ReplaceCommandTest {
     }
 
     @Test
-    void theLeaderIsReplacedByTheWordOfAnother() {
+    void theLeaderIsReplacedThroughAnotherMember() {
         var replaced = labctl("replace", "leader");
         assertThat(replaced.exitCode()).as(replaced.err()).isZero();
         assertThat(driver.acts).contains("remove member turtle1", "launch turtle1");
@@ -93,7 +93,7 @@ class ReplaceCommandTest {
     }
 
     @Test
-    void theOnlyOneThatRunsHasNobodyToTakeDataFrom() {
+    void theOnlyRunningMemberCannotBeReplaced() {
         labctl("kill", "turtle1", "turtle2");
         var replaced = labctl("replace", "turtle3");
         assertThat(replaced.exitCode()).isEqualTo(2);
@@ -101,7 +101,7 @@ class ReplaceCommandTest {
     }
 
     @Test
-    void whatWasBrokenOffGoesOn() {
+    void anInterruptedReplacementResumes() {
         driver.dying.add("turtle3");
         var failed = labctl("replace", "turtle3");
         assertThat(failed.exitCode()).isEqualTo(4);

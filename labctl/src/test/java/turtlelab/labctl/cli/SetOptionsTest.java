@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -29,12 +29,12 @@ class SetOptionsTest {
         TestLabs.writeFile(folder, 85, 3);
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, driver, words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
     }
 
-    private void succeeds(String... words) {
-        var call = labctl(words);
+    private void succeeds(String... args) {
+        var call = labctl(args);
         assertThat(call.exitCode()).as(call.err()).isZero();
     }
 
@@ -92,7 +92,7 @@ class SetOptionsTest {
     }
 
     @Test
-    void upLeavesALabThatStandsToRestart() {
+    void upRefersToRestartForAnExistingLab() {
         succeeds("up", "--set", "quota-backend-bytes=16M");
         succeeds("up", "--set", "quota-backend-bytes=16777216");
         var up = labctl("up", "--set", "quota-backend-bytes=1G");
@@ -102,7 +102,7 @@ class SetOptionsTest {
     }
 
     @Test
-    void restartSetsALabThatStands() {
+    void restartReconfiguresAnExistingLab() {
         succeeds("up", "--set", "quota-backend-bytes=16M");
         succeeds("restart", "--set", "quota-backend-bytes=", "--set", "log-level=debug");
         assertThat(config("turtle3")).contains(LOUD).doesNotContain("QUOTA");
@@ -120,9 +120,9 @@ class SetOptionsTest {
     }
 
     @Test
-    void whatStandsInTheEnvironmentIsToldNotToCount() {
+    void environmentVariablesAreReportedAsIgnored() {
         var environment = Map.of("ETCD_QUOTA_BACKEND_BYTES", "16777216");
-        var up = Called.labctl(folder, driver, environment, "up");
+        var up = LabctlRun.labctl(folder, driver, environment, "up");
         assertThat(up.err()).contains("use --set quota-backend-bytes=16777216");
         assertThat(config("turtle1")).doesNotContain("QUOTA");
     }

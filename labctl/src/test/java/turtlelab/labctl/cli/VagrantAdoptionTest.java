@@ -11,12 +11,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.lab.Bootstrap;
+import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -40,8 +40,8 @@ class VagrantAdoptionTest {
         driver.findsNodes = true;
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, driver, words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
     }
 
     private LabFolder state() {
@@ -51,7 +51,7 @@ class VagrantAdoptionTest {
     @Test
     void machinesAreTakenOverWithTheVariablesOfTheirCreation() {
         labctl("status");
-        var lab = state().raised().orElseThrow();
+        var lab = state().recorded().orElseThrow();
         assertThat(lab.driver()).isEqualTo("vagrant");
         assertThat(lab.node("turtle5").vm()).isEqualTo("192.168.57.6");
     }
@@ -60,11 +60,11 @@ class VagrantAdoptionTest {
     void machinesOfAnotherVagrantfileAreNotTakenOver() throws IOException {
         Files.delete(folder.resolve(".vagrant/turtlelab.json"));
         labctl("status");
-        assertThat(state().raised().orElseThrow().driver()).isEqualTo("recording");
+        assertThat(state().recorded().orElseThrow().driver()).isEqualTo("recording");
     }
 
     @Test
-    void noOtherLabIsRaisedInTheirPlace() {
+    void noOtherLabIsCreatedInTheirPlace() {
         var up = labctl("up", "--driver", "local");
         assertThat(up.exitCode()).isEqualTo(2);
         assertThat(up.err()).contains("has Vagrant machines", "labctl start");
@@ -79,13 +79,13 @@ class VagrantAdoptionTest {
 
     @Test
     void underVirtualBoxNodesListenOnTheNatAddressAndAreDialedOnLoopback() {
-        var live = LiveLab.on(LabFile.usual().withDriver("vagrant").onNetwork("10.232.7"), state());
+        var live = LiveLab.on(LabFile.defaults().withDriver("vagrant").onNetwork("10.232.7"), state());
         var conf =
                 NodeConf.of(
                         live.lab(),
                         live.driver(),
                         live.lab().node("turtle1"),
-                        Bootstrap.joining(""));
+                        BootstrapConfig.joining(""));
         assertThat(conf.settings())
                 .containsEntry(
                         "ETCD_LISTEN_PEER_URLS", "http://10.232.7.2:2380,http://10.0.2.15:2380")
@@ -99,7 +99,7 @@ class VagrantAdoptionTest {
         var file = folder.resolve("lab.yaml");
         Files.writeString(file, "box: { url: my.box, sha256: %s }".formatted("ab".repeat(32)));
         labctl("status");
-        assertThat(state().raised().orElseThrow().box())
+        assertThat(state().recorded().orElseThrow().box())
                 .hasToString("my.box")
                 .isEqualTo(LabFile.read(file).box());
         Files.writeString(file, "box: { url: my.box, sha256: abc }");
@@ -117,7 +117,7 @@ class VagrantAdoptionTest {
 
     @Test
     void emulatedMachinesGetALongerElectionTimeout() {
-        Called.labctl(folder, driver, Map.of("LAB_ACCELERATION", "none"), "status");
-        assertThat(state().raised().orElseThrow().settings()).hasToString("election-timeout=5000");
+        LabctlRun.labctl(folder, driver, Map.of("LAB_ACCELERATION", "none"), "status");
+        assertThat(state().recorded().orElseThrow().settings()).hasToString("election-timeout=5000");
     }
 }

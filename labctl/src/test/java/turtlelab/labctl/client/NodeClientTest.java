@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.ctl.client.Member;
+import turtlelab.ctl.client.V2MemberInfo;
 
 class NodeClientTest {
 
@@ -35,7 +35,7 @@ class NodeClientTest {
         return new NodeClient(NodeClient.transport(), url, limit);
     }
 
-    private void answers(String path, int code, String body) {
+    private void stub(String path, int code, String body) {
         server.createContext(
                 path,
                 exchange -> {
@@ -49,7 +49,7 @@ class NodeClientTest {
     /** As etcd 3.4.23 writes it: 64-bit numbers as text, zeros left out. */
     @Test
     void theGatewaysStatusIsRead() {
-        answers(
+        stub(
                 "/v3/maintenance/status",
                 200,
                 """
@@ -57,7 +57,7 @@ class NodeClientTest {
                 "raft_term":"2"},"version":"3.4.23","dbSize":"20480","raftIndex":"8",\
                 "raftTerm":"2","raftAppliedIndex":"7"}\
                 """);
-        assertThat(client.status().found())
+        assertThat(client.status().toOptional())
                 .contains(
                         new NodeStatus(
                                 Long.parseUnsignedLong("17237436991929493444"),
@@ -74,54 +74,54 @@ class NodeClientTest {
 
     @Test
     void aMemberThatWasNeverStartedHasNoName() {
-        answers(
+        stub(
                 "/v2/members",
                 200,
                 """
                 {"members":[{"id":"a1","name":"","peerURLs":["http://p:1"],"clientURLs":[]}]}\
                 """);
-        var members = client.members().found().orElseThrow();
-        assertThat(members).containsExactly(new Member("a1", "", List.of("http://p:1"), List.of()));
+        var members = client.members().toOptional().orElseThrow();
+        assertThat(members).containsExactly(new V2MemberInfo("a1", "", List.of("http://p:1"), List.of()));
         assertThat(members.getFirst().isStarted()).isFalse();
     }
 
     @Test
     void healthInBothOfEtcdsSpellingsIsUnderstood() {
-        answers("/health", 200, "{\"health\":\"true\"}");
-        assertThat(client.health().found()).contains(true);
+        stub("/health", 200, "{\"health\":\"true\"}");
+        assertThat(client.health().toOptional()).contains(true);
         server.removeContext("/health");
-        answers("/health", 200, "{\"health\":true,\"reason\":\"\"}");
-        assertThat(client.health().found()).contains(true);
+        stub("/health", 200, "{\"health\":true,\"reason\":\"\"}");
+        assertThat(client.health().toOptional()).contains(true);
     }
 
     @Test
-    void anUnhealthyNodeIsMissingWithItsOwnWords() {
-        answers("/health", 503, "{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n");
+    void anUnhealthyNodeFailsWithItsOwnMessage() {
+        stub("/health", 503, "{\"health\":\"false\",\"reason\":\"RAFT NO LEADER\"}\n");
         assertThat(reason(client.health())).endsWith("\"reason\":\"RAFT NO LEADER\"}");
     }
 
     @Test
-    void whatIsNoAnswerSaysWhy() {
-        answers("/v3/cluster/member/list", 500, "{\"message\":\"Internal Server Error\"}");
+    void aFailureGivesItsReason() {
+        stub("/v3/cluster/member/list", 500, "{\"message\":\"Internal Server Error\"}");
         assertThat(reason(client.members())).contains("answered 500").contains("Internal");
-        answers("/health", 200, "not json");
+        stub("/health", 200, "not json");
         assertThat(reason(client.health())).contains("not json");
         server.stop(0);
         assertThat(reason(client.members())).startsWith("connection to http://127.2.13.1");
     }
 
     @Test
-    void aNodeThatHangsIsGivenUp() {
+    void aNodeThatHangsTimesOut() {
         server.createContext("/health", exchange -> {}); // accepted, never answered
         assertThat(reason(client(Duration.ofMillis(200)).health()))
                 .contains("no answer")
                 .contains("within 0.2 s");
     }
 
-    private static String reason(Answer<?> answer) {
-        return switch (answer) {
-            case Answer.Given<?>(var value) -> throw new AssertionError("answered " + value);
-            case Answer.Missing<?>(var reason) -> reason;
+    private static String reason(NodeResult<?> result) {
+        return switch (result) {
+            case NodeResult.Success<?>(var value) -> throw new AssertionError("answered " + value);
+            case NodeResult.Failure<?>(var reason) -> reason;
         };
     }
 }

@@ -16,17 +16,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.HandClock;
-import turtlelab.join.base.Http;
-import turtlelab.join.base.Http.Reply;
-import turtlelab.join.base.Http.Request;
+import turtlelab.join.base.RecordingClock;
+import turtlelab.join.base.SimpleHttp;
+import turtlelab.join.base.SimpleHttp.Reply;
+import turtlelab.join.base.SimpleHttp.Request;
 
 class DiscoveryServerTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     @TempDir Path folder;
-    private final HandClock time = new HandClock();
+    private final RecordingClock time = new RecordingClock();
     private DiscoveryServer server;
 
     @BeforeEach
@@ -40,17 +40,17 @@ class DiscoveryServerTest {
     }
 
     private static DiscoveryServer open(Clock time, Duration stale, DiscoveryServer.Faults faults) {
-        var tokens = new Tokens(new Tokens.Settings(Duration.ofHours(1), stale), time);
+        var tokens = new DiscoveryTokenStore(new DiscoveryTokenStore.Settings(Duration.ofHours(1), stale), time);
         var address = new InetSocketAddress("127.2.30.1", 0);
         return DiscoveryServer.open(address, "", tokens, faults, time);
     }
 
     private static Reply get(String url) throws IOException {
-        return Http.send(Request.get(url), LIMIT);
+        return SimpleHttp.send(Request.get(url), TIMEOUT);
     }
 
     private static Reply put(String url, String value) throws IOException {
-        return Http.send(Request.putForm(url, "value=" + value), LIMIT);
+        return SimpleHttp.send(Request.putForm(url, "value=" + value), TIMEOUT);
     }
 
     private String token() throws IOException {
@@ -67,7 +67,7 @@ class DiscoveryServerTest {
     }
 
     @Test
-    void entriesAreCreatedOnceWhereTheClientSaysSo() throws IOException {
+    void aConditionalPutCreatesAnEntryOnlyOnce() throws IOException {
         var token = token();
         assertThat(put(token + "/1a?prevExist=false", "n1").status()).isEqualTo(201);
         var second = put(token + "/1a?prevExist=false", "n2");
@@ -75,14 +75,14 @@ class DiscoveryServerTest {
         assertThat(second.body()).contains("\"errorCode\":105");
         assertThat(put(token + "/1a", "n3").status()).isEqualTo(200);
         assertThat(get(token).body()).contains("\"value\":\"n3\"");
-        assertThat(Http.send(Request.delete(token + "/1a"), LIMIT).status()).isEqualTo(200);
-        var gone = Http.send(Request.delete(token + "/1a"), LIMIT);
+        assertThat(SimpleHttp.send(Request.delete(token + "/1a"), TIMEOUT).status()).isEqualTo(200);
+        var gone = SimpleHttp.send(Request.delete(token + "/1a"), TIMEOUT);
         assertThat(gone.status()).isEqualTo(404);
         assertThat(gone.body()).contains("\"errorCode\":100");
     }
 
     @Test
-    void whoWaitsIsWokenByTheNextEntry() throws Exception {
+    void aWaitingRequestIsWokenByTheNextEntry() throws Exception {
         var token = token();
         put(token + "/1a", "n1");
         var waiting =
@@ -100,7 +100,7 @@ class DiscoveryServerTest {
     }
 
     @Test
-    void nonsenseIsRefused() throws IOException {
+    void invalidRequestsAreRejected() throws IOException {
         assertThat(get(server.url() + "/new?size=abc").body())
                 .isEqualTo("strconv.Atoi: parsing \"abc\": invalid syntax\n");
         assertThat(get(server.url() + "/new?size=0").status()).isEqualTo(400);
@@ -114,7 +114,7 @@ class DiscoveryServerTest {
     }
 
     @Test
-    void oldTokensAreForgotten() throws IOException {
+    void oldTokensExpire() throws IOException {
         var token = token();
         time.pause(Duration.ofMinutes(61));
         assertThat(get(token).status()).isEqualTo(404);
@@ -133,7 +133,7 @@ class DiscoveryServerTest {
     }
 
     @Test
-    void realEtcdsMeetHereAndAFourthIsTurnedAway() throws Exception {
+    void threeRealEtcdsBootstrapAndAFourthIsRejected() throws Exception {
         assumeTrue(EtcdProcess.isInstalled(), "skipped: no /usr/bin/etcd (apt: etcd-server)");
         server.close();
         server = open(Clock.SYSTEM, Duration.ZERO, DiscoveryServer.Faults.NONE);

@@ -22,14 +22,14 @@ import org.xbill.DNS.SRVRecord;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.cluster.Cluster;
-import turtlelab.join.cluster.ClusterRefused;
-import turtlelab.join.srv.DnsJava;
+import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.join.cluster.GatewayException;
+import turtlelab.join.srv.DnsJavaResolver;
 import turtlelab.labctl.cli.Labctl;
-import turtlelab.labctl.dns.provider.Updates;
+import turtlelab.labctl.dns.provider.Rfc2136Provider;
 import turtlelab.labctl.dns.server.DnsServer;
-import turtlelab.labctl.dns.server.Misbehaviour;
-import turtlelab.labctl.dns.server.Zone;
+import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.lab.Ports;
 
 /**
@@ -37,14 +37,14 @@ import turtlelab.labctl.lab.Ports;
  */
 class DnsDiscoveryTest {
     private static final String DOMAIN = "lab.test";
-    private static final List<String> V2_PATIENCE = List.of("--timeout=20s", "--total-timeout=60s");
-    private static final List<String> V3_PATIENCE =
+    private static final List<String> V2_TIMEOUT = List.of("--timeout=20s", "--total-timeout=60s");
+    private static final List<String> V3_TIMEOUT =
             List.of("--dial-timeout=60s", "--command-timeout=60s");
 
     @TempDir Path folder;
     private final List<EtcdProcess> etcds = new ArrayList<>();
     private final NodeRecords records = new NodeRecords(DOMAIN, Ports.STANDARD, 1);
-    private final Zone zone = new Zone(NodeRecords.name(DOMAIN), 1, Clock.SYSTEM);
+    private final DnsZone zone = new DnsZone(NodeRecords.name(DOMAIN), 1, Clock.SYSTEM);
     private DnsServer server;
 
     @AfterEach
@@ -94,16 +94,16 @@ class DnsDiscoveryTest {
                 DnsServer.open(
                         new InetSocketAddress(address, port),
                         zone,
-                        Misbehaviour.NONE,
+                        DnsFaults.NONE,
                         Clock.SYSTEM);
     }
 
-    private DnsJava dns() {
-        return DnsJava.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
+    private DnsJavaResolver dns() {
+        return DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
     }
 
-    private List<Behind.Remark> remarks() throws InterruptedException {
-        return new Behind(DOMAIN, dns(), Duration.ofSeconds(2)).look();
+    private List<DnsConsistencyCheck.Finding> findings() throws InterruptedException {
+        return new DnsConsistencyCheck(DOMAIN, dns(), Duration.ofSeconds(2)).run();
     }
 
     private void publish(int count) {
@@ -141,11 +141,11 @@ class DnsDiscoveryTest {
     /**
  * The output of a client that knows only the domain and uses the lab's name server.
  */
-    private String ctl(String... words) throws Exception {
+    private String ctl(String... args) throws Exception {
         var all = new ArrayList<>(List.of("ctl"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         // Keeps the output independent of machine load.
-        all.addAll(1, all.contains("cluster-health") ? V2_PATIENCE : V3_PATIENCE);
+        all.addAll(1, all.contains("cluster-health") ? V2_TIMEOUT : V3_TIMEOUT);
         return labctl(Map.of("TURTLE_DNS_SERVER", at()), all);
     }
 
@@ -153,7 +153,7 @@ class DnsDiscoveryTest {
         return "127.2.34.54:" + server.address().getPort();
     }
 
-    private static String labctl(Map<String, String> environment, List<String> words)
+    private static String labctl(Map<String, String> environment, List<String> args)
             throws Exception {
         var command = new ArrayList<String>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -162,14 +162,14 @@ class DnsDiscoveryTest {
                 System.getProperty(
                         "surefire.test.class.path", System.getProperty("java.class.path")));
         command.add(Labctl.class.getName());
-        command.addAll(words);
+        command.addAll(args);
         var builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().putAll(environment);
         var process = builder.start();
         process.getOutputStream().close();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        return said;
+        return output;
     }
 
     /**
@@ -191,13 +191,13 @@ class DnsDiscoveryTest {
     /**
  * The member may have been the leader, so an election may be needed first.
  */
-    private static void remove(Cluster cluster, long id) throws Exception {
+    private static void remove(GatewayCluster cluster, long id) throws Exception {
         var deadline = Deadline.in(Duration.ofSeconds(60), Clock.SYSTEM);
         while (cluster.members().stream().anyMatch(it -> it.id() == id)) {
             assertThat(deadline.isOver()).as("removed within a minute").isFalse();
             try {
                 cluster.remove(id);
-            } catch (IOException | ClusterRefused _) {
+            } catch (IOException | GatewayException _) {
                 // No leader yet; retry unless the removal went through.
             }
         }
@@ -214,7 +214,7 @@ class DnsDiscoveryTest {
             etcds.add(EtcdProcess.start(folder, "n" + i, host(i), list));
         }
         awaitHealthy();
-        assertThat(remarks()).noneMatch(Behind.Remark::problem);
+        assertThat(findings()).noneMatch(DnsConsistencyCheck.Finding::problem);
         assertThat(ctl("--discovery-srv=lab.test", "cluster-health"))
                 .contains("got healthy result from http://127.2.34.3:2379")
                 .endsWith("cluster is healthy\n");
@@ -225,21 +225,21 @@ class DnsDiscoveryTest {
         assertThat(ctl("--discovery-srv=other.test", "member", "list"))
                 .contains("_etcd-client-ssl._tcp.other.test", "_etcd-client._tcp.other.test");
 
-        var cluster = new Cluster(List.of(etcds.getFirst().clientUrl()), Duration.ofSeconds(5));
+        var cluster = new GatewayCluster(List.of(etcds.getFirst().clientUrl()), Duration.ofSeconds(5));
         var gone = cluster.members().stream().filter(it -> it.name().equals("n3")).toList();
         etcds.removeLast().close();
         assertThat(wipedThirdJoins())
                 .contains("would remove the dead member n3", "would add n3=http://127.2.34.3:2380")
                 .contains("ETCD_INITIAL_CLUSTER_STATE=\"existing\"");
         remove(cluster, gone.getFirst().id());
-        assertThat(remarks()).anyMatch(it -> it.text().contains("n3.lab.test:2380 does not"));
+        assertThat(findings()).anyMatch(it -> it.text().contains("n3.lab.test:2380 does not"));
 
-        var updates = new Updates(server.address(), zone.origin(), Optional.empty());
-        var sync = new Sync(updates, DOMAIN, 1, Clock.SYSTEM);
+        var provider = new Rfc2136Provider(server.address(), zone.origin(), Optional.empty());
+        var sync = new DnsSync(provider, DOMAIN, 1, Clock.SYSTEM);
         sync.apply(sync.compare(cluster.members()));
-        assertThat(updates.records()).hasSize(6).noneMatch(it -> it.toString().contains("n3"));
+        assertThat(provider.records()).hasSize(6).noneMatch(it -> it.toString().contains("n3"));
         assertThat(sync.compare(cluster.members()).none()).isTrue();
-        assertThat(remarks()).noneMatch(Behind.Remark::problem);
+        assertThat(findings()).noneMatch(DnsConsistencyCheck.Finding::problem);
     }
 
     @Test
@@ -251,7 +251,7 @@ class DnsDiscoveryTest {
             etcds.add(EtcdProcess.start(folder, "n" + i, host(i), alone));
         }
         awaitHealthy();
-        assertThat(remarks())
+        assertThat(findings())
                 .anyMatch(
                         it ->
                                 it.text()

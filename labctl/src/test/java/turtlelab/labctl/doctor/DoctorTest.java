@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
-import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.room.Diagnostic;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -22,29 +22,29 @@ class DoctorTest {
 
     @TempDir Path folder;
 
-    private List<Finding> examine(Lab lab, Programs programs) {
-        return new Doctor(TestLabs.live(lab, new RecordingDriver(), folder), programs, Map.of())
+    private List<Diagnostic> examine(Lab lab, ProgramLocator programLocator) {
+        return new Doctor(TestLabs.live(lab, new RecordingDriver(), folder), programLocator, Map.of())
                 .examine();
     }
 
-    private Programs etcdIsThere() {
-        return TestLabs.surroundings(folder).programs();
+    private ProgramLocator withEtcd() {
+        return TestLabs.surroundings(folder).programLocator();
     }
 
     @Test
     void aFreshMachineHasNoProblem() {
-        var findings = examine(TestLabs.threeTurtles(8), etcdIsThere());
-        assertThat(findings).noneMatch(Finding::isProblem);
-        assertThat(findings).extracting(Finding::what).contains("turtle1: 127.2.8.2:2379 is free");
+        var findings = examine(TestLabs.threeTurtles(8), withEtcd());
+        assertThat(findings).noneMatch(Diagnostic::isProblem);
+        assertThat(findings).extracting(Diagnostic::what).contains("turtle1: 127.2.8.2:2379 is free");
     }
 
     @Test
-    void aPortThatIsTakenIsToldWithItsHolder() throws IOException {
+    void aPortInUseIsReportedWithItsOwner() throws IOException {
         var address = InetAddress.getByName("127.2.9.3");
         try (var _ = new ServerSocket(2380, 1, address)) {
             var problems =
-                    examine(TestLabs.threeTurtles(9), etcdIsThere()).stream()
-                            .filter(Finding::isProblem)
+                    examine(TestLabs.threeTurtles(9), withEtcd()).stream()
+                            .filter(Diagnostic::isProblem)
                             .toList();
             assertThat(problems).hasSize(1);
             assertThat(problems.getFirst().what())
@@ -54,12 +54,12 @@ class DoctorTest {
     }
 
     @Test
-    void anEngineThatIsNotThereIsAProblemWithACure() {
-        var nothing = new Programs(Optional.empty(), List.of());
+    void aMissingEngineIsAProblemWithAFix() {
+        var nothing = new ProgramLocator(Optional.empty(), List.of());
         var findings = examine(TestLabs.threeTurtles(10).withEngine(Engine.ETCD), nothing);
         assertThat(findings)
-                .filteredOn(Finding::isProblem)
+                .filteredOn(Diagnostic::isProblem)
                 .singleElement()
-                .satisfies(it -> assertThat(it.cure()).contains("apt install etcd-server"));
+                .satisfies(it -> assertThat(it.fix()).contains("apt install etcd-server"));
     }
 }

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.room.Diagnostic;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -62,7 +62,7 @@ class VmChecksTest {
         write("proc/meminfo", "MemTotal: 1 kB\nMemAvailable: %d kB\n".formatted(gigabytes << 20));
     }
 
-    private List<Finding> problems(String box, String network) {
+    private List<Diagnostic> problems(String box, String network) {
         var node = new NodeSpec("turtle1", "127.0.0.2", network + ".2");
         var other = new NodeSpec("turtle2", "127.0.0.3", network + ".3");
         var lab =
@@ -76,17 +76,17 @@ class VmChecksTest {
                         List.of(node, other));
         var live = TestLabs.live(lab, new RecordingDriver(), project);
         return new VmChecks(live, environment, root)
-                .findings().stream().filter(Finding::isProblem).toList();
+                .findings().stream().filter(Diagnostic::isProblem).toList();
     }
 
-    private List<Finding> problems() {
+    private List<Diagnostic> problems() {
         return problems("bento/centos-stream-10", "10.0.0");
     }
 
-    private void onlyProblem(List<Finding> problems, String what, String cure) {
+    private void onlyProblem(List<Diagnostic> problems, String what, String fix) {
         assertThat(problems).hasSize(1);
         assertThat(problems.getFirst().what()).contains(what);
-        assertThat(problems.getFirst().cure()).contains(cure);
+        assertThat(problems.getFirst().fix()).contains(fix);
     }
 
     @Test
@@ -95,13 +95,13 @@ class VmChecksTest {
     }
 
     @Test
-    void withoutAProviderItIsSaidWhichThereAre() throws IOException {
+    void withoutAProviderTheSupportedOnesAreListed() throws IOException {
         Files.delete(root.resolve("bin/virsh"));
         onlyProblem(problems(), "neither VirtualBox", "vagrant-libvirt");
     }
 
     @Test
-    void aProcessorThatCarriesNoMachinesIsTold() throws IOException {
+    void aCpuWithoutVirtualizationIsReported() throws IOException {
         cpu(LEVEL_3);
         onlyProblem(problems(), "neither vmx nor svm", "LAB_ACCELERATION=none");
         environment.put("LAB_ACCELERATION", "none");
@@ -109,14 +109,14 @@ class VmChecksTest {
     }
 
     @Test
-    void stream10NeedsANewerProcessorThanStream9() throws IOException {
+    void stream10NeedsANewerCpuThanStream9() throws IOException {
         cpu(LEVEL_2 + " svm");
         onlyProblem(problems(), "x86-64-v3 CPU, this one supports v2", "centos/stream9");
         assertThat(problems("bento/centos-stream-9", "10.0.0")).isEmpty();
     }
 
     @Test
-    void tooLittleMemoryForAllMachinesIsToldInNumbers() throws IOException {
+    void insufficientMemoryIsReportedWithSizes() throws IOException {
         memory(1);
         onlyProblem(problems(), "machines need 2.0 GB", "fewer machines");
         environment.put("LAB_MEMORY", "512");
@@ -124,7 +124,7 @@ class VmChecksTest {
     }
 
     @Test
-    void aDeadBoxIsNamedWithALivingOne() {
+    void anEndOfLifeBoxIsReportedWithAReplacement() {
         onlyProblem(problems("centos/7", "10.0.0"), "centos/7", "centos/stream10");
     }
 
@@ -152,7 +152,7 @@ class VmChecksTest {
     }
 
     @Test
-    void anEmulatedProcessorIsJudgedByItsQemu() throws IOException {
+    void anEmulatedCpuIsCheckedByTheQemuVersion() throws IOException {
         environment.put("LAB_ACCELERATION", "none");
         program("qemu-system-x86_64");
         write("bin/qemu-system-x86_64", "#!/bin/sh\necho QEMU emulator version 7.1.0\n");
@@ -171,10 +171,10 @@ class VmChecksTest {
     }
 
     @Test
-    void ourOwnImageIsJudgedByItsReleaseAndItsProvider() throws IOException {
+    void thePackerImageIsCheckedByItsReleaseAndProvider() throws IOException {
         var output = Files.createDirectories(project.resolve("packer/output"));
         Files.createFile(output.resolve("turtle-libvirt.box"));
-        var describe = Command.of("../packer/metadata", output.toString());
+        var describe = ShellCommand.of("../packer/metadata", output.toString());
         new LocalShell(Duration.ofSeconds(20))
                 .expect(describe.with(Map.of("RELEASE", "centos-stream-10")));
         assertThat(problems()).isEmpty();

@@ -2,16 +2,16 @@ package turtlelab.labctl.house;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.house.Layers;
-import turtlelab.join.house.TopDown;
+import turtlelab.join.house.PackageLayers;
+import turtlelab.join.house.LayeringRules;
 
 /**
  * Tests the allowed dependencies between labctl's packages.
  */
-class ArchitectureTest implements TopDown {
+class ArchitectureTest implements LayeringRules {
 
-    private static final Layers LAYERS =
-            Layers.of(
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     "turtlelab.labctl.",
                     List.of("rehearsal"),
                     List.of("cli"),
@@ -27,12 +27,12 @@ class ArchitectureTest implements TopDown {
                     List.of("render"));
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 
     @Test
-    void onlyBenchAndRehearsalSpeakGrpc() {
+    void onlyBenchAndAotTrainingUseGrpc() {
         LAYERS.only(List.of("bench", "rehearsal"), "io.etcd..", "io.grpc..")
                 .check(LAYERS.classes());
     }

@@ -11,10 +11,10 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.labctl.install.Verb.Option;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.install.CommandTree.Option;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -26,11 +26,11 @@ class CompletionTest {
     @TempDir Path folder;
 
     @BeforeEach
-    void raiseALab() throws IOException {
+    void createLab() throws IOException {
         TestLabs.writeFile(folder, 84, 3);
         try (var driver = new RecordingDriver()) {
-            assertThat(Called.labctl(folder, driver, "up").exitCode()).isZero();
-            var script = Called.labctl(folder, driver, "completion", "bash");
+            assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
+            var script = LabctlRun.labctl(folder, driver, "completion", "bash");
             Files.writeString(folder.resolve("completion"), script.out());
         }
         Files.createDirectories(folder.resolve("below"));
@@ -47,13 +47,13 @@ class CompletionTest {
                 """;
         var command = new ArrayList<>(List.of("bash", "-c", ask, "bash", folder.toString()));
         command.addAll(List.of(words));
-        var output = new LocalShell(Duration.ofSeconds(20)).run(Command.of(command));
+        var output = new LocalShell(Duration.ofSeconds(20)).run(ShellCommand.of(command));
         assertThat(output.err()).isEmpty();
         return output.out().lines().filter(it -> !it.isEmpty()).toList();
     }
 
     @Test
-    void verbsAreOfferedAndTheirOptions() {
+    void commandsAndTheirOptionsAreOffered() {
         assertThat(offered("labctl", "")).contains("up", "what-if", "help");
         assertThat(offered("labctl", "st")).containsExactlyInAnyOrder("start", "stop", "status");
         assertThat(offered("labctl", "up", "--no")).containsExactly("--nodes");
@@ -61,14 +61,14 @@ class CompletionTest {
     }
 
     @Test
-    void verbsBelowVerbsAreFoundBehindOptionsToo() {
+    void subcommandsAreOfferedAfterOptionsToo() {
         assertThat(offered("labctl", "dns", "ser")).containsExactly("serve");
         assertThat(offered("labctl", "dns", "serve", "--dom")).containsExactly("--domain");
         assertThat(offered("labctl", "up", "--engine", "etcd", "--no")).containsExactly("--nodes");
     }
 
     @Test
-    void aHiddenVerbIsNotOfferedAndARaisedHandTakesNoVerb() {
+    void aHiddenCommandIsNotOfferedAndARaisedHandTakesNoCommand() {
         assertThat(offered("labctl", "room", "")).contains("help").doesNotContain("attend");
         assertThat(offered("labctl", "room", "help", "")).doesNotContain("serve");
     }
@@ -80,7 +80,7 @@ class CompletionTest {
     }
 
     @Test
-    void anOptionsWordIsOneOfItsValuesOrAFile() {
+    void anOptionCompletesToOneOfItsValuesOrAFile() {
         assertThat(offered("labctl", "up", "--engine", "t")).containsExactly("turtled");
         assertThat(offered("labctl", "up", "--lab", "")).isEmpty();
     }
@@ -88,9 +88,9 @@ class CompletionTest {
     @Test
     void fishGetsALineForEachWord() {
         var option = new Option("--nodes", "It's how many", true, List.of("1", "3"));
-        var kill = new Verb(List.of("kill"), "End", List.of(option), List.of(), true);
-        var labctl = new Verb(List.of(), "", List.of(), List.of(kill), false);
-        assertThat(Shell.FISH.script(labctl))
+        var kill = new CommandTree(List.of("kill"), "End", List.of(option), List.of(), true);
+        var labctl = new CommandTree(List.of(), "", List.of(), List.of(kill), false);
+        assertThat(CompletionShell.FISH.script(labctl))
                 .contains(
                         "complete -c labctl -n '__labctl_at' -a kill -d 'End'\n",
                         "complete -c labctl -n '__labctl_after kill' -l nodes -x -a '1 3' -d ",
@@ -98,9 +98,9 @@ class CompletionTest {
     }
 
     @Test
-    void aHelpIsToldInAFewWords() {
-        assertThat(Verb.brief("Raise the lab: create, start. More.")).isEqualTo("Raise the lab");
-        assertThat(Verb.brief("After 3.5 s (default: 60).")).isEqualTo("After 3.5 s");
-        assertThat(Verb.brief()).isEmpty();
+    void helpIsShortenedToAFewWords() {
+        assertThat(CommandTree.brief("Raise the lab: create, start. More.")).isEqualTo("Raise the lab");
+        assertThat(CommandTree.brief("After 3.5 s (default: 60).")).isEqualTo("After 3.5 s");
+        assertThat(CommandTree.brief()).isEmpty();
     }
 }

@@ -11,9 +11,9 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 
 /** The scripts that start labctl in a checkout. */
 class LauncherTest {
@@ -22,10 +22,10 @@ class LauncherTest {
 
     @TempDir Path folder;
 
-    private static Output run(Map<String, String> environment, String script, String... words) {
+    private static ShellOutput run(Map<String, String> environment, String script, String... args) {
         var command = new ArrayList<>(List.of(SCRIPTS.resolve(script).toString()));
-        command.addAll(List.of(words));
-        return new LocalShell(Duration.ofSeconds(20)).run(Command.of(command).with(environment));
+        command.addAll(List.of(args));
+        return new LocalShell(Duration.ofSeconds(20)).run(ShellCommand.of(command).with(environment));
     }
 
     private String called(String path, Path program) {
@@ -53,7 +53,7 @@ class LauncherTest {
     }
 
     @Test
-    void whatTakesItsTimeIsToldOnStderrAlone() {
+    void slowStepsAreReportedOnStderrOnly() {
         var log = folder.resolve("log");
         var output =
                 run(

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 
 class LabFileTest {
 
@@ -21,7 +21,7 @@ class LabFileTest {
             """;
 
     @Test
-    void whatIsLeftOutHasADefault() {
+    void omittedKeysHaveDefaults() {
         var lab = LabFile.parse("lab.yaml", NODES);
         assertThat(lab.driver()).isEqualTo("local");
         assertThat(lab.engine()).isEqualTo(Engine.TURTLED);
@@ -32,8 +32,8 @@ class LabFileTest {
 
     @Test
     void theProjectsOwnFileDescribesThreeTurtles() {
-        var lab = LabFile.read(Programs.home().orElseThrow().resolve(LabFile.NAME));
-        assertThat(lab).isEqualTo(LabFile.usual());
+        var lab = LabFile.read(ProgramLocator.home().orElseThrow().resolve(LabFile.NAME));
+        assertThat(lab).isEqualTo(LabFile.defaults());
         assertThat(lab.nodes())
                 .extracting(NodeSpec::vm)
                 .containsExactly("10.0.0.2", "10.0.0.3", "10.0.0.4");
@@ -54,15 +54,15 @@ class LabFileTest {
                     heap: lots                         | lab.yaml:1: heap: 'lots' is not a size
                     driver: [                          | lab.yaml:
                     """)
-    void whatIsWrongIsToldWithItsLineAndKey(String line, String message) {
+    void anErrorIsReportedWithItsLineAndKey(String line, String message) {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", line + "\n" + NODES))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageStartingWith(message);
     }
 
     @Test
     void aFileMayBeAsShortAsANumberOfNodes() {
-        assertThat(LabFile.parse("lab.yaml", "nodes: 5")).isEqualTo(LabFile.usual().withNodes(5));
+        assertThat(LabFile.parse("lab.yaml", "nodes: 5")).isEqualTo(LabFile.defaults().withNodes(5));
         assertThat(LabFile.parse("lab.yaml", "nodes: [athens, berlin]").nodes())
                 .containsExactly(
                         new NodeSpec("athens", "127.0.0.2", "10.0.0.2"),
@@ -71,12 +71,12 @@ class LabFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"", "# nothing yet\n", "---\n", "driver:\n", "nodes: [{}, {}, {}]"})
-    void whatSaysNothingDescribesTheUsualLab(String text) {
-        assertThat(LabFile.parse("lab.yaml", text)).isEqualTo(LabFile.usual());
+    void anEmptyFileDescribesTheDefaultLab(String text) {
+        assertThat(LabFile.parse("lab.yaml", text)).isEqualTo(LabFile.defaults());
     }
 
     @Test
-    void aNodeNeedsOnlyWhatIsUnusualAboutIt() {
+    void aNodeNeedsOnlyItsNonDefaultKeys() {
         var text = "nodes:\n  - { local: 127.0.1.2 }\n  - name: b\n    vm: 10.1.0.9\n  - c\n";
         assertThat(LabFile.parse("lab.yaml", text).nodes())
                 .containsExactly(
@@ -93,7 +93,7 @@ class LabFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"nodes: many", "nodes: a, b, c", "nodes: 0", "nodes: 300"})
-    void whatIsNoNumberOfNodesSaysWhatIs(String text) {
+    void anInvalidNodeCountListsTheValidOnes(String text) {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", text))
                 .hasMessageStartingWith("lab.yaml:1: nodes: '" + text.substring(7) + "' is not valid")
                 .hasMessageContaining("[a, b, c]");
@@ -112,14 +112,14 @@ class LabFileTest {
     }
 
     @Test
-    void anUnknownKeyOfANodeIsToldWithItsLine() {
+    void anUnknownNodeKeyIsReportedWithItsLine() {
         var odd = NODES.replace("vm: 10.0.0.3", "vm: 10.0.0.3, driver: netns");
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", odd))
                 .hasMessageStartingWith("lab.yaml:3: unknown key 'nodes[1].driver'; known here:");
     }
 
     @Test
-    void aWrongNodeIsToldWithItsLine() {
+    void anInvalidNodeIsReportedWithItsLine() {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace("127.2.3.3", "127.2.3")))
                 .hasMessageStartingWith("lab.yaml:3: nodes[1]: node turtle2: '127.2.3' is not");
     }
@@ -145,12 +145,12 @@ class LabFileTest {
     }
 
     @Test
-    void aNewFileDescribesTheUsualLabAndSoDoesEachOfItsComments() {
-        var text = NewLabFile.text(3);
+    void aNewFileDescribesTheDefaultLabAndSoDoesEachOfItsComments() {
+        var text = LabFileTemplate.text(3);
         var others = text.substring(0, text.indexOf("#nodes:")).replaceAll("(?m)^#(?=[a-z])", "");
         assertThat(others).contains("\ndriver: local\n", "\nports: {", "\ntoken: ");
-        assertThat(LabFile.parse("lab.yaml", text)).isEqualTo(LabFile.usual());
-        assertThat(LabFile.parse("lab.yaml", others)).isEqualTo(LabFile.usual());
+        assertThat(LabFile.parse("lab.yaml", text)).isEqualTo(LabFile.defaults());
+        assertThat(LabFile.parse("lab.yaml", others)).isEqualTo(LabFile.defaults());
         var addresses = text.substring(text.indexOf("#nodes:")).replaceAll("(?m)^#", "");
         assertThat(LabFile.parse("lab.yaml", addresses).names())
                 .isEqualTo("turtle1, turtle2, turtle3");

@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.labctl.setting.Settings;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.setting.LabSettings;
 
 /** {@code settings:} in the lab's file and in its record. */
 class LabSettingsTest {
@@ -34,7 +34,7 @@ class LabSettingsTest {
     @TempDir Path folder;
 
     @Test
-    void aNodesOwnWordCountsBeforeTheLabs() {
+    void aNodeSettingOverridesTheLabSetting() {
         var lab = LabFile.parse("lab.yaml", NODES);
         assertThat(lab.settings().of("turtle1"))
                 .hasToString("quota-backend-bytes=16M log-level=warn max-txn-ops=64");
@@ -61,26 +61,26 @@ class LabSettingsTest {
                     log-level: debug | name: turtle9   | 7: nodes[1].settings.name: name is
                     max-txn-ops: 64  | election-timeout: 1ms | election-timeout (1 ms) must be
                     """)
-    void whatIsWrongIsToldWithItsLine(String right, String wrong, String message) {
+    void anErrorIsReportedWithItsLine(String right, String wrong, String message) {
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", NODES.replace(right, wrong)))
-                .isInstanceOf(LabFailure.class)
+                .isInstanceOf(LabException.class)
                 .hasMessageStartingWith("lab.yaml:")
                 .hasMessageContaining(message);
     }
 
     @Test
-    void settingsThatAreNoneAreRefused() {
+    void malformedSettingsAreRefused() {
         var odd = NODES.replaceAll("(?s)\nsettings:.*", "\nsettings: 16M");
         assertThatThrownBy(() -> LabFile.parse("lab.yaml", odd))
                 .hasMessageContaining("settings: write flags with their values");
     }
 
     @Test
-    void aRaisedLabRemembersThem() {
+    void settingsAreRecordedWithTheLab() {
         var record = new LabFolder(folder);
         var lab = LabFile.parse("lab.yaml", NODES);
         record.record(lab);
-        var raised = record.raised().orElseThrow();
+        var raised = record.recorded().orElseThrow();
         assertThat(raised).isEqualTo(lab);
     }
 
@@ -88,7 +88,7 @@ class LabSettingsTest {
  * The record as labctl wrote it before settings existed.
  */
     @Test
-    void aLabThatWasRaisedWithoutAnyIsStillKnown() throws IOException {
+    void aLabRecordedWithoutSettingsStillLoads() throws IOException {
         Files.writeString(
                 folder.resolve("lab.json"),
                 """
@@ -96,7 +96,7 @@ class LabSettingsTest {
                  "ports":{"client":2379,"peer":2380},"box":"bento/centos-stream-10",
                  "nodes":[{"name":"turtle1","local":"127.2.3.2","vm":"10.0.0.2"}]}
                 """);
-        var raised = new LabFolder(folder).raised().orElseThrow();
-        assertThat(raised.settings()).isEqualTo(Settings.NONE);
+        var raised = new LabFolder(folder).recorded().orElseThrow();
+        assertThat(raised.settings()).isEqualTo(LabSettings.NONE);
     }
 }

@@ -14,7 +14,7 @@ class NodeConfTest {
     private final Lab lab = TestLabs.threeTurtles(5);
     private final RecordingDriver driver = new RecordingDriver();
     private final NodeConf conf =
-            NodeConf.of(lab, driver, lab.node("turtle1"), Bootstrap.founding(lab, driver));
+            NodeConf.of(lab, driver, lab.node("turtle1"), BootstrapConfig.newCluster(lab, driver));
 
     /** The listing of the first seed document, on other addresses. */
     @Test
@@ -38,10 +38,10 @@ class NodeConfTest {
     /** The project's own lab, on machines: the seed's addresses, but the daemon's own data dir. */
     @Test
     void onMachinesTurtle1HasTheAddressesOfTheSeed() {
-        var own = LabFile.read(Programs.home().orElseThrow().resolve(LabFile.NAME));
+        var own = LabFile.read(ProgramLocator.home().orElseThrow().resolve(LabFile.NAME));
         var machines = Drivers.open("vagrant", Path.of("target"));
         var rendered =
-                NodeConf.of(own, machines, own.node("turtle1"), Bootstrap.founding(own, machines))
+                NodeConf.of(own, machines, own.node("turtle1"), BootstrapConfig.newCluster(own, machines))
                         .render();
         assertThat(rendered)
                 .isEqualTo(
@@ -62,7 +62,7 @@ class NodeConfTest {
     @Test
     void aJoiningNodeNamesTheClusterItWasGiven() {
         var joining =
-                NodeConf.of(lab, driver, lab.node("turtle2"), Bootstrap.joining("a=http://b:1"));
+                NodeConf.of(lab, driver, lab.node("turtle2"), BootstrapConfig.joining("a=http://b:1"));
         assertThat(joining.settings())
                 .containsEntry("ETCD_INITIAL_CLUSTER", "a=http://b:1")
                 .containsEntry("ETCD_INITIAL_CLUSTER_STATE", "existing");
@@ -79,7 +79,7 @@ class NodeConfTest {
  * For example in the name of a user's directory.
  */
     @Test
-    void valuesMayHoldWhatShellsReadOtherwise() {
+    void valuesMayContainShellMetacharacters() {
         var odd = new NodeConf(Map.of("ETCD_DATA_DIR", "/home/u/5 $ \"a\\b\"/`x`"));
         assertThat(odd.render())
                 .isEqualTo("ETCD_DATA_DIR=\"/home/u/5 \\$ \\\"a\\\\b\\\"/\\`x\\`\"\n");
@@ -87,9 +87,9 @@ class NodeConfTest {
     }
 
     @Test
-    void otherSettingsOfTheLabLeaveLinesThatSomebodyHasAdded() {
+    void changingLabSettingsKeepsLinesAddedByHand() {
         var own = NodeConf.parse(conf.render() + "ETCD_MAX_TXN_OPS=7\nETCD_LOG_LEVEL=warn\n");
-        var tuned = own.retuned(Map.of("ETCD_LOG_LEVEL", "warn"), Map.of("ETCD_METRICS", "basic"));
+        var tuned = own.reconfigured(Map.of("ETCD_LOG_LEVEL", "warn"), Map.of("ETCD_METRICS", "basic"));
         assertThat(tuned.settings())
                 .containsEntry("ETCD_MAX_TXN_OPS", "7")
                 .containsEntry("ETCD_METRICS", "basic")

@@ -13,13 +13,13 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.drivers.api.Tools;
-import turtlelab.labctl.fault.Means;
-import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.labctl.fault.SupportedFaults;
+import turtlelab.labctl.fault.kind.FaultKind;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.Restore;
+import turtlelab.labctl.lab.action.RestoreAction;
 
 /** Generates the manual's table of features by driver; {@code -Ddocs.update} writes it. */
 class DriverTableTest {
@@ -34,7 +34,7 @@ class DriverTableTest {
     void theManualListsWhatEachDriverAllows() throws IOException {
         assumeTrue(
                 "root".equals(System.getProperty("user.name"))
-                        && Tools.lacking(System.getenv(), "nft", "nsenter").isEmpty(),
+                        && HostTools.findMissing(System.getenv(), "nft", "nsenter").isEmpty(),
                 "the table shows drivers as root, with nft and nsenter");
         Files.copy(Path.of("../labs/cloud.yaml"), folder.resolve("cloud.yaml"));
         var page = Files.readString(PAGE);
@@ -49,20 +49,20 @@ class DriverTableTest {
         var rows = new ArrayList<String>();
         rows.add("feature | `" + String.join("` | `", DRIVERS) + "`");
         rows.add("---" + " | ---".repeat(DRIVERS.size()));
-        rows.add(row("`--engine etcd`", lab -> !lab.driver().carriesTheDaemon()));
-        rows.add(row("`up --from`", lab -> Restore.isPossibleOn(lab.driver())));
+        rows.add(row("`--engine etcd`", lab -> !lab.driver().hasInstalledDaemon()));
+        rows.add(row("`up --from`", lab -> RestoreAction.isPossibleOn(lab.driver())));
         rows.add(
                 row(
                         "Raft logs in `view`",
-                        lab -> LensLine.reaches(lab, lab.lab().node("turtle1"))));
+                        lab -> InspectorConnection.isAvailable(lab, lab.lab().node("turtle1"))));
         rows.add(
                 row(
                         "slow motion, messages in `view`",
-                        lab -> PaceWords.isPossibleOn(lab.driver())));
+                        lab -> SlowMotionMessages.isPossibleOn(lab.driver())));
         var faults = new LinkedHashMap<String, List<String>>();
-        for (var kind : Kind.values()) {
+        for (var kind : FaultKind.values()) {
             faults.computeIfAbsent(
-                            row("", lab -> new Means(lab).allow(kind)), _ -> new ArrayList<>())
+                            row("", lab -> new SupportedFaults(lab).supports(kind)), _ -> new ArrayList<>())
                     .add("`" + kind.label() + "`");
         }
         faults.forEach((cells, kinds) -> rows.add("fault " + String.join(", ", kinds) + cells));
@@ -72,7 +72,7 @@ class DriverTableTest {
     private String row(String feature, Predicate<LiveLab> allows) {
         var state = new LabFolder(folder.resolve(".lab"));
         return DRIVERS.stream()
-                .map(name -> LiveLab.on(LabFile.usual().withDriver(name), state))
+                .map(name -> LiveLab.on(LabFile.defaults().withDriver(name), state))
                 .map(lab -> allows.test(lab) ? " | yes" : " | no")
                 .collect(Collectors.joining("", feature, ""));
     }

@@ -9,10 +9,10 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import turtlelab.drivers.api.Tools;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.api.HostTools;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 
 /**
  * Tests that real etcd knows every flag that a lab may set, and accepts our converted values.
@@ -30,41 +30,41 @@ class EtcdFlagsTest {
     @BeforeAll
     static void lookForEtcd() {
         assumeTrue(
-                Tools.lacking(System.getenv(), "etcd").isEmpty(),
+                HostTools.findMissing(System.getenv(), "etcd").isEmpty(),
                 "skipped: no etcd on the PATH (apt install etcd-server)");
     }
 
     @Test
-    void itTakesEveryFlagThatALabMaySet() {
-        var words = new ArrayList<>(List.of("etcd"));
-        for (var flag : Flags.all()) {
-            if (OwnAffair.of(flag).isEmpty()) {
-                words.add("--%s=%s".formatted(flag.name(), example(flag)));
+    void etcdAcceptsEveryFlagThatALabMaySet() {
+        var args = new ArrayList<>(List.of("etcd"));
+        for (var flag : EtcdFlags.all()) {
+            if (ReservedFlags.of(flag).isEmpty()) {
+                args.add("--%s=%s".formatted(flag.name(), example(flag)));
             }
         }
-        words.add("--version");
-        var answer = run(words);
+        args.add("--version");
+        var answer = run(args);
         assertThat(answer.exitCode()).as(answer.err()).isZero();
-        assertThat(words).hasSizeGreaterThan(40);
+        assertThat(args).hasSizeGreaterThan(40);
     }
 
-    private static String example(Flag flag) {
+    private static String example(EtcdFlag flag) {
         return WRITTEN.stream()
-                .flatMap(text -> flag.form().reading().apply(text).stream())
+                .flatMap(text -> flag.format().parser().apply(text).stream())
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no example for " + flag.name()));
     }
 
     @Test
-    void weKnowEveryFlagOfIts() {
+    void theCatalogHasEveryEtcdFlag() {
         var help = run(List.of("etcd", "--help"));
-        var known = Flags.all().stream().map(Flag::name).toList();
+        var known = EtcdFlags.all().stream().map(EtcdFlag::name).toList();
         assertThat(FLAG.matcher(help.out() + help.err()).results().map(it -> it.group(1)))
                 .hasSizeGreaterThan(40)
                 .isSubsetOf(known);
     }
 
-    private static Output run(List<String> words) {
-        return new LocalShell(Duration.ofSeconds(10)).run(Command.of(words));
+    private static ShellOutput run(List<String> args) {
+        return new LocalShell(Duration.ofSeconds(10)).run(ShellCommand.of(args));
     }
 }

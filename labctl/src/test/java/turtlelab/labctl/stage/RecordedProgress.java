@@ -2,12 +2,12 @@ package turtlelab.labctl.stage;
 
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * A reporter that records its lines in order, such as {@code turtle1: stopping}.
  */
-public record RecordedProgress(List<String> told) implements Progress {
+public record RecordedProgress(List<String> told) implements ProgressReporter {
 
     public RecordedProgress() {
         this(new CopyOnWriteArrayList<>());

@@ -12,20 +12,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import turtlelab.drivers.api.Capability;
+import turtlelab.drivers.api.DriverCapability;
 import turtlelab.drivers.api.Driver;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.api.Place;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.CommandFailed;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.Shell;
 
 /**
  * A driver with fake nodes: files and processes in memory, and an HTTP server on the node's loopback address. Records its calls in order.
  */
-public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable {
+public final class RecordingDriver implements Driver, FakeLabCluster, AutoCloseable {
 
     /** What was done, such as {@code launch turtle1}. */
     public final List<String> acts = new CopyOnWriteArrayList<>();
@@ -44,7 +44,7 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     /**
  * Daemons of these nodes ignore SIGTERM.
  */
-    public final Set<String> stubborn = ConcurrentHashMap.newKeySet();
+    public final Set<String> ignoringSigterm = ConcurrentHashMap.newKeySet();
 
     /**
  * These nodes cannot be created.
@@ -101,13 +101,13 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
  */
     public boolean findsNodes;
 
-    public final Set<Capability> capabilities = EnumSet.of(Capability.KILL, Capability.PAUSE);
+    public final Set<DriverCapability> capabilities = EnumSet.of(DriverCapability.KILL, DriverCapability.PAUSE);
     final Map<String, String> files = new ConcurrentHashMap<>();
-    private final Map<NodeSpec, Life> alive = new ConcurrentHashMap<>();
+    private final Map<NodeSpec, RunningNode> alive = new ConcurrentHashMap<>();
     private final Set<NodeSpec> members = ConcurrentHashMap.newKeySet();
     private final AtomicLong pids = new AtomicLong(100);
 
-    private record Life(NodeProcess process, FakeNode face) {}
+    private record RunningNode(NodeProcess process, FakeLabNode server) {}
 
     @Override
     public String name() {
@@ -115,15 +115,15 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     }
 
     @Override
-    public Set<Capability> capabilities() {
+    public Set<DriverCapability> capabilities() {
         return capabilities;
     }
 
     /** As on a virtual machine, but on the node's loopback address. */
     @Override
-    public Place place(NodeSpec node) {
+    public NodeLocation location(NodeSpec node) {
         var home = Path.of("/nodes", node.name());
-        return new Place(
+        return new NodeLocation(
                 node.local(),
                 List.of("localhost"),
                 home.resolve("turtled.conf"),
@@ -133,22 +133,22 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     }
 
     @Override
-    public void create(List<NodeSpec> nodes, Consumer<String> told) {
+    public void create(List<NodeSpec> nodes, Consumer<String> progress) {
         for (var node : nodes) {
             acts.add("create " + node.name());
             if (placeless.contains(node.name())) {
-                throw new CommandFailed(Command.of("create", node.name()), "no room");
+                throw new CommandFailedException(ShellCommand.of("create", node.name()), "no room");
             }
         }
     }
 
     @Override
-    public boolean findsNodes() {
+    public boolean hasExternalNodes() {
         return findsNodes;
     }
 
     @Override
-    public boolean keepsAddresses() {
+    public boolean reservesAddresses() {
         return keepsAddresses;
     }
 
@@ -156,11 +156,11 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     public long leader() {
         return questionsToElection.getAndUpdate(left -> Math.max(0, left - 1)) > 0
                 ? 0
-                : FakeCluster.super.leader();
+                : FakeLabCluster.super.leader();
     }
 
     @Override
-    public boolean complains(NodeSpec node) {
+    public boolean reportsUnhealthy(NodeSpec node) {
         return countDown(complaints, node);
     }
 
@@ -170,7 +170,7 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     }
 
     @Override
-    public boolean isSilent(NodeSpec node) {
+    public boolean isUnresponsive(NodeSpec node) {
         return countDown(silences, node);
     }
 
@@ -181,7 +181,7 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     }
 
     @Override
-    public List<NodeSpec> silentFounders() {
+    public List<NodeSpec> unstartedMembers() {
         return founders.stream().filter(node -> !members.contains(node)).toList();
     }
 
@@ -199,16 +199,16 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     }
 
     @Override
-    public void launch(NodeSpec node, Command daemon) {
+    public void launch(NodeSpec node, ShellCommand daemon) {
         if (lost.contains(node.name())) {
-            throw new MachineLost("the machine %s is gone".formatted(node.name()));
+            throw new MachineLostException("the machine %s is gone".formatted(node.name()));
         }
         acts.add("launch " + node.name());
-        files.put(place(node).log().toString(), "daemon: " + daemon.shown() + "\n");
+        files.put(location(node).log().toString(), "daemon: " + daemon.commandLine() + "\n");
         members.add(node);
         if (!dying.contains(node.name()) && !outcasts.contains(node.name())) {
             var process = new NodeProcess(pids.incrementAndGet(), false, 50L << 20);
-            alive.put(node, new Life(process, new FakeNode(node, 2379, this)));
+            alive.put(node, new RunningNode(process, new FakeLabNode(node, 2379, this)));
         }
     }
 
@@ -216,7 +216,7 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     public Optional<NodeProcess> process(NodeSpec node) {
         return Optional.ofNullable(alive.get(node))
                 .filter(_ -> !replaced.contains(node.name()))
-                .map(Life::process);
+                .map(RunningNode::process);
     }
 
     @Override
@@ -247,10 +247,10 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
 
     @Override
     public void disarm(long id) {
-        corrupt.removeIf(name -> running().stream().anyMatch(it -> isIt(it, name, id)));
+        corrupt.removeIf(name -> running().stream().anyMatch(it -> matches(it, name, id)));
     }
 
-    private boolean isIt(NodeSpec node, String name, long id) {
+    private boolean matches(NodeSpec node, String name, long id) {
         return node.name().equals(name) && id(node.local()) == id;
     }
 
@@ -260,21 +260,21 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
     }
 
     void signal(String signal, long pid) {
-        for (var life : alive.entrySet()) {
-            if (life.getValue().process().pid() == pid) {
-                signal(signal, life.getKey(), life.getValue());
+        for (var instance : alive.entrySet()) {
+            if (instance.getValue().process().pid() == pid) {
+                signal(signal, instance.getKey(), instance.getValue());
             }
         }
     }
 
-    private void signal(String signal, NodeSpec node, Life life) {
+    private void signal(String signal, NodeSpec node, RunningNode instance) {
         acts.add("SIG%s %s".formatted(signal, node.name()));
-        var process = life.process();
+        var process = instance.process();
         switch (signal) {
-            case "STOP" -> alive.put(node, new Life(paused(process, true), life.face()));
-            case "CONT" -> alive.put(node, new Life(paused(process, false), life.face()));
-            case "TERM" -> endUnlessStubborn(node, life);
-            case "KILL" -> end(node, life);
+            case "STOP" -> alive.put(node, new RunningNode(paused(process, true), instance.server()));
+            case "CONT" -> alive.put(node, new RunningNode(paused(process, false), instance.server()));
+            case "TERM" -> handleSigterm(node, instance);
+            case "KILL" -> exit(node, instance);
             default -> throw new IllegalArgumentException(signal);
         }
     }
@@ -283,19 +283,19 @@ public final class RecordingDriver implements Driver, FakeCluster, AutoCloseable
         return new NodeProcess(process.pid(), paused, process.residentBytes());
     }
 
-    private void endUnlessStubborn(NodeSpec node, Life life) {
-        if (!stubborn.contains(node.name())) {
-            end(node, life);
+    private void handleSigterm(NodeSpec node, RunningNode instance) {
+        if (!ignoringSigterm.contains(node.name())) {
+            exit(node, instance);
         }
     }
 
-    private void end(NodeSpec node, Life life) {
-        life.face().close();
+    private void exit(NodeSpec node, RunningNode instance) {
+        instance.server().close();
         alive.remove(node);
     }
 
     @Override
     public void close() {
-        alive.forEach(this::end);
+        alive.forEach(this::exit);
     }
 }

@@ -10,13 +10,13 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.HandClock;
+import turtlelab.join.base.RecordingClock;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.ProgramLocator;
 
 /** Labs for tests, on loopback addresses of their own. */
 public final class TestLabs {
@@ -69,21 +69,21 @@ public final class TestLabs {
     /**
  * An environment with a placeholder etcd, which never runs, and a clock that never blocks.
  */
-    public static LiveLab.Surroundings surroundings(Path folder) {
-        return surroundings(folder, new HandClock());
+    public static LiveLab.HostContext surroundings(Path folder) {
+        return surroundings(folder, new RecordingClock());
     }
 
     /**
  * An environment with a placeholder etcd, which never runs, and this clock.
  */
-    public static LiveLab.Surroundings surroundings(Path folder, Clock time) {
+    public static LiveLab.HostContext surroundings(Path folder, Clock time) {
         try {
             var bin = Files.createDirectories(folder.resolve("bin"));
             var etcd = bin.resolve("etcd");
             Files.writeString(etcd, "");
             Files.setPosixFilePermissions(etcd, PosixFilePermissions.fromString("rwxr-xr-x"));
-            var programs = new Programs(Optional.empty(), List.of(bin));
-            return new LiveLab.Surroundings(programs, time);
+            var programLocator = new ProgramLocator(Optional.empty(), List.of(bin));
+            return new LiveLab.HostContext(programLocator, time);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

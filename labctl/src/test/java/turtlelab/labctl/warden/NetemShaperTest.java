@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import turtlelab.labctl.lab.Lab;
-import turtlelab.labctl.relay.Link;
-import turtlelab.labctl.relay.Weather;
+import turtlelab.labctl.relay.RelayLink;
+import turtlelab.labctl.relay.LinkFaults;
 import turtlelab.labctl.stage.TestLabs;
 
 /**
@@ -16,15 +16,15 @@ import turtlelab.labctl.stage.TestLabs;
 class NetemShaperTest {
 
     private static final Lab LAB = TestLabs.threeTurtles(144);
-    private static final Weather SLOW = Weather.slow(Duration.ofMillis(80), Duration.ofMillis(5));
+    private static final LinkFaults SLOW = LinkFaults.slow(Duration.ofMillis(80), Duration.ofMillis(5));
 
-    private static String rules(String node, Map<Link, Weather> links) {
+    private static String rules(String node, Map<RelayLink, LinkFaults> links) {
         return String.join("\n", NetemShaper.commands(LAB, LAB.node(node), links));
     }
 
     @Test
     void aOneWayDelayIsInjectedAtItsSenderAlone() {
-        var links = Map.of(new Link("turtle1", "turtle2"), SLOW);
+        var links = Map.of(new RelayLink("turtle1", "turtle2"), SLOW);
         assertThat(rules("turtle1", links))
                 .containsOnlyOnce("delay 80ms 5ms")
                 .contains("dst 10.0.0.3/32 match ip dport 2380")
@@ -34,13 +34,13 @@ class NetemShaperTest {
 
     @Test
     void aResponseBearsTheLatencyOfBothDirections() {
-        var requests = new Link(Link.CLIENTS, "turtle1");
-        assertThat(rules("turtle1", Map.of(requests, SLOW, requests.back(), SLOW)))
+        var requests = new RelayLink(RelayLink.CLIENTS, "turtle1");
+        assertThat(rules("turtle1", Map.of(requests, SLOW, requests.reversed(), SLOW)))
                 .contains("delay 160ms 10ms", "sport 2379");
     }
 
     @Test
     void aPartitionNeedsNoQueue() {
-        assertThat(rules("turtle1", Map.of(new Link("turtle1", "turtle2"), Weather.CUT))).isEmpty();
+        assertThat(rules("turtle1", Map.of(new RelayLink("turtle1", "turtle2"), LinkFaults.CUT))).isEmpty();
     }
 }

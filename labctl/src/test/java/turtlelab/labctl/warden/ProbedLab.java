@@ -14,20 +14,20 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import turtlelab.drivers.Drivers;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.labctl.lab.Bootstrap;
+import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.lab.Relayed;
-import turtlelab.labctl.lab.action.Down;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.DownAction;
+import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.stage.TestLabs;
 
 /**
- * A lab of three {@link Probe}s on a real driver, with a real fault daemon.
+ * A lab of three {@link LinkProbe}s on a real driver, with a real fault daemon.
  */
 final class ProbedLab implements AutoCloseable {
 
@@ -37,7 +37,7 @@ final class ProbedLab implements AutoCloseable {
     private final List<Socket> sockets = new ArrayList<>();
 
     /** A connection from one probe to another. */
-    record Wire(Socket start, Path end) {
+    record Connection(Socket start, Path end) {
         /**
  * Sends bytes; the result reports whether they have arrived.
  */
@@ -55,30 +55,30 @@ final class ProbedLab implements AutoCloseable {
     }
 
     ProbedLab(String driver, Path folder) throws IOException {
-        var surroundings = TestLabs.surroundings(folder, Clock.SYSTEM);
+        var hostContext = TestLabs.surroundings(folder, Clock.SYSTEM);
         var probe =
-                Command.of(
+                ShellCommand.of(
                         System.getProperty("java.home") + "/bin/java",
                         "-XX:TieredStopAtLevel=1",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Probe.class.getName());
-        Files.writeString(folder.resolve("bin/etcd"), "#!/bin/sh\nexec " + probe.shown() + "\n");
+                        LinkProbe.class.getName());
+        Files.writeString(folder.resolve("bin/etcd"), "#!/bin/sh\nexec " + probe.commandLine() + "\n");
         var state = new LabFolder(folder.resolve(".lab"));
         live =
                 new LiveLab(
                         TestLabs.threeTurtles(222).withDriver(driver).onNetwork("10.231.22"),
                         state,
                         Drivers.open(driver, state.path()),
-                        surroundings);
+                        hostContext);
     }
 
-    void raise() throws InterruptedException {
+    void create() throws InterruptedException {
         live.folder().record(live.lab());
         live.create(live.lab().nodes(), _ -> {});
-        live.lodge().relay(Relayed.ALL);
+        live.faultDaemon().setRelayMode(RelayMode.ALL);
         for (var node : live.lab().nodes()) {
-            live.provision(node, Bootstrap.founding(live.lab(), live.driver()));
+            live.provision(node, BootstrapConfig.newCluster(live.lab(), live.driver()));
             live.launch(node);
         }
         await(() -> IntStream.of(1, 2, 3).allMatch(this::listens));
@@ -95,10 +95,10 @@ final class ProbedLab implements AutoCloseable {
 
     private InetAddress address(int turtle) {
         return InetAddress.ofLiteral(
-                live.driver().place(live.lab().node("turtle" + turtle)).address());
+                live.driver().location(live.lab().node("turtle" + turtle)).address());
     }
 
-    Wire wire(int from, int to) throws IOException, InterruptedException {
+    Connection connect(int from, int to) throws IOException, InterruptedException {
         var socket = new Socket(address(from), Ports.STANDARD.client());
         socket.setTcpNoDelay(true);
         sockets.add(socket);
@@ -107,7 +107,7 @@ final class ProbedLab implements AutoCloseable {
         out.writeUTF(address(to).getHostAddress());
         out.writeUTF(end.toString());
         await(() -> Files.exists(end));
-        return new Wire(socket, end);
+        return new Connection(socket, end);
     }
 
     static void await(BooleanSupplier condition) throws InterruptedException {
@@ -121,7 +121,7 @@ final class ProbedLab implements AutoCloseable {
 
     @Override
     public void close() throws IOException, InterruptedException {
-        new Down(live, Progress.silent(), LIMIT).run();
+        new DownAction(live, ProgressReporter.silent(), LIMIT).run();
         for (var socket : sockets) {
             socket.close();
         }

@@ -3,17 +3,17 @@ package turtlelab.node.app;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
-import turtlelab.join.srv.OwnNameServer;
+import turtlelab.join.srv.NameServerOverride;
 import turtlelab.join.tls.JsseSettings;
 import turtlelab.node.app.auto.MgmtEnvironment;
-import turtlelab.node.app.flags.ConfigFailure;
+import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.app.flags.Usage;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.app.flags.NodeUsage;
 import turtlelab.node.app.host.HostDaemon;
 import turtlelab.node.app.join.ElasticEnvironment;
-import turtlelab.node.app.snapshot.SnapshotCommand;
-import turtlelab.node.lab.LabSwitch;
+import turtlelab.node.app.snapshot.NodeSnapshotCommand;
+import turtlelab.node.lab.LabControlServer;
 
 /**
  * The entry point of {@code turtled}: parses the configuration, then runs the node or fails.
@@ -25,7 +25,7 @@ public final class Main {
 
     /** Does not return while the node runs. */
     public static void main(String[] args) {
-        OwnNameServer.rememberNothing();
+        NameServerOverride.disableCache();
         JsseSettings.apply();
         System.exit(run(List.of(args)));
     }
@@ -33,25 +33,25 @@ public final class Main {
     /**
  * Runs the command given by these arguments; returns the exit code.
  */
-    static int run(List<String> words) {
-        if (!words.isEmpty() && words.getFirst().equals("snapshot")) {
-            return new SnapshotCommand(System.out, System.err).run(words.subList(1, words.size()));
+    static int run(List<String> args) {
+        if (!args.isEmpty() && args.getFirst().equals("snapshot")) {
+            return new NodeSnapshotCommand(System.out, System.err).run(args.subList(1, args.size()));
         }
-        if (words.size() == 3 && words.getFirst().equals(LabSwitch.VERB)) {
-            return LabSwitch.pass(Path.of(words.get(1)), words.get(2), System.err);
+        if (args.size() == 3 && args.getFirst().equals(LabControlServer.COMMAND)) {
+            return LabControlServer.forward(Path.of(args.get(1)), args.get(2), System.err);
         }
         try {
-            var commandLine = FlagParser.parse(asFlags(words));
+            var commandLine = FlagParser.parse(asFlags(args));
             if (commandLine.help()) {
-                System.out.print(Usage.text());
+                System.out.print(NodeUsage.text());
                 return 0;
             }
             var environment =
-                    MgmtEnvironment.in(
-                            ElasticEnvironment.in(System.getenv()), commandLine.values().keySet());
-            var settings = Settings.of(commandLine.values(), environment);
-            if (settings.truth("version")) {
-                System.out.print(Version.text());
+                    MgmtEnvironment.translate(
+                            ElasticEnvironment.translate(System.getenv()), commandLine.values().keySet());
+            var settings = FlagSettings.of(commandLine.values(), environment);
+            if (settings.bool("version")) {
+                System.out.print(NodeVersion.text());
                 return 0;
             }
 
@@ -60,16 +60,16 @@ public final class Main {
                 System.setProperty(LOG_LEVEL, logLevel(settings.text("log-level")));
             }
             if (!settings.text("dns-server").isEmpty()) {
-                OwnNameServer.use(settings.text("dns-server"));
+                NameServerOverride.use(settings.text("dns-server"));
             }
             return config.host().isPresent()
                     ? HostDaemon.run(
-                            config, config.host().get(), Version.own(), settings.warnings())
-                    : Daemon.run(config, settings.warnings());
-        } catch (ConfigFailure e) {
+                            config, config.host().get(), NodeVersion.own(), settings.warnings())
+                    : NodeDaemon.run(config, settings.warnings());
+        } catch (ConfigException e) {
             System.err.println(e.getMessage());
             if (e.showUsage()) {
-                System.err.print(Usage.text());
+                System.err.print(NodeUsage.text());
             }
             return e.exitCode();
         }
@@ -78,10 +78,10 @@ public final class Main {
     /**
  * Accepts {@code version} and {@code help} as commands, as many programs do but etcd does not.
  */
-    private static List<String> asFlags(List<String> words) {
-        return words.equals(List.of("version")) || words.equals(List.of("help"))
-                ? List.of("--" + words.getFirst())
-                : words;
+    private static List<String> asFlags(List<String> args) {
+        return args.equals(List.of("version")) || args.equals(List.of("help"))
+                ? List.of("--" + args.getFirst())
+                : args;
     }
 
     private static String logLevel(String level) {

@@ -3,20 +3,20 @@ package turtlelab.node.app;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import turtlelab.node.app.join.Promoter;
-import turtlelab.node.app.upkeep.UpkeepDuties;
+import turtlelab.node.app.join.LearnerPromoter;
+import turtlelab.node.app.upkeep.MaintenanceTasks;
 import turtlelab.node.base.Closer;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.log.LogFigures;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.log.WalMetrics;
 import turtlelab.node.discovery.DataDir;
-import turtlelab.node.discovery.Finding;
-import turtlelab.node.lab.Disk;
-import turtlelab.node.lab.Lens;
+import turtlelab.node.discovery.DiscoveryMethod;
+import turtlelab.node.lab.DiskLayer;
+import turtlelab.node.lab.RaftInspector;
 import turtlelab.node.lab.UnsyncedDisk;
 import turtlelab.node.lease.V2Expiry;
-import turtlelab.node.member.ClusterVersion;
-import turtlelab.node.member.Members;
-import turtlelab.node.member.Publisher;
+import turtlelab.node.member.ClusterVersionMonitor;
+import turtlelab.node.member.MemberService;
+import turtlelab.node.member.MemberPublisher;
 import turtlelab.node.peer.http.PeerRoutes;
 import turtlelab.node.replica.Replica;
 
@@ -24,7 +24,7 @@ import turtlelab.node.replica.Replica;
  * A running node: all its components, opened in order and closed in reverse.
  */
 public final class Node implements AutoCloseable {
-    private static final Duration HANDOVER = Duration.ofMillis(700);
+    private static final Duration TRANSFER_TIMEOUT = Duration.ofMillis(700);
 
     static {
         // Netty would report each buffer to Java Flight Recorder, whose setup is an eighth of the startup work.
@@ -32,91 +32,91 @@ public final class Node implements AutoCloseable {
     }
 
     private final Replica replica;
-    private final Members members;
-    private final Lens lens;
-    private final Ending ending;
+    private final MemberService members;
+    private final RaftInspector inspector;
+    private final ShutdownCause shutdown;
     private final Closer opened;
 
-    private Node(Replica replica, Members members, Lens lens, Ending ending, Closer opened) {
+    private Node(Replica replica, MemberService members, RaftInspector inspector, ShutdownCause shutdown, Closer opened) {
         this.replica = replica;
         this.members = members;
-        this.lens = lens;
-        this.ending = ending;
+        this.inspector = inspector;
+        this.shutdown = shutdown;
         this.opened = opened;
     }
 
     /**
  * Starts a node; on return its ports are open, whether or not there is a leader yet.
- * @throws StartFailure when it must not start with this configuration
+ * @throws NodeStartException when it must not start with this configuration
  * @throws IOException when a port, a file or the data dir cannot be used; the message says which
  */
-    public static Node start(NodeConfig config, Time time) throws Exception {
-        return start(config, time, Disk.PLAIN);
+    public static Node start(NodeConfig config, TimeSource time) throws Exception {
+        return start(config, time, DiskLayer.PLAIN);
     }
 
-    static Node start(NodeConfig config, Time time, Disk disk) throws Exception {
+    static Node start(NodeConfig config, TimeSource time, DiskLayer disk) throws Exception {
         return open(config, time, config.directories().synced() ? disk : new UnsyncedDisk(disk));
     }
 
-    private static Node open(NodeConfig config, Time time, Disk disk) throws Exception {
+    private static Node open(NodeConfig config, TimeSource time, DiskLayer disk) throws Exception {
         try (var opening = new Closer()) {
-            var ending = new Ending(config.directories().data(), time);
-            var build = Assembly.of(config, time, ending);
+            var shutdown = new ShutdownCause(config.directories().data(), time);
+            var factory = NodeFactory.of(config, time, shutdown);
             var data = opening.add(DataDir.open(config.directories().data()));
-            var calls = build.peerCalls();
-            var identity = Registration.identify(config, data, calls);
-            var validator = build.validator(identity, data);
-            var storage = build.storage(data, disk);
-            var replica = opening.add(build.replica(identity, storage, validator));
-            var upkeep = config.behaviour().upkeep();
-            refuseIf(UpkeepDuties.refusal(upkeep, replica, calls));
-            var figures = new LogFigures(time);
-            var log = opening.add(build.wal(identity, replica, disk, figures));
+            var calls = factory.peerCalls();
+            var identity = IdentityResolver.identify(config, data, calls);
+            var validator = factory.validator(identity, data);
+            var storage = factory.storage(data, disk);
+            var replica = opening.add(factory.replica(identity, storage, validator));
+            var maintenance = config.behaviour().maintenance();
+            refuseIf(MaintenanceTasks.checkAtStartup(maintenance, replica, calls));
+            var metrics = new WalMetrics(time);
+            var log = opening.add(factory.wal(identity, replica, disk, metrics));
             validator.checkWal(log, storage);
-            var switchboard = build.switchboard(identity);
-            var network = opening.add(build.network(identity, switchboard));
-            var members = build.members(replica, network, calls);
-            var lessor = opening.add(build.lessor(replica));
+            var binding = factory.transportBinding(identity);
+            var network = opening.add(factory.transport(identity, binding));
+            var members = factory.members(replica, network, calls);
+            var lessor = opening.add(factory.lessor(replica));
             var routes = new PeerRoutes(replica, members, lessor, time);
-            opening.add(build.peerPort(network, routes));
-            var engine = build.engine(replica, log, network, switchboard.traffic());
-            opening.add(() -> engine.transferAndClose(HANDOVER));
+            opening.add(factory.peerPort(network, routes));
+            var engine = factory.engine(replica, log, network, binding.traffic());
+            opening.add(() -> engine.transferAndClose(TRANSFER_TIMEOUT));
             replica.connect(engine);
-            switchboard.connect(engine);
-            var watches = opening.add(build.watches(replica));
-            var v2 = build.v2(replica, members, switchboard.traffic());
-            build.figures(replica, figures, switchboard.traffic());
+            binding.connect(engine);
+            var watchHub = opening.add(factory.watches(replica));
+            var v2 = factory.v2(replica, members, binding.traffic());
+            factory.metrics(replica, metrics, binding.traffic());
             // Report a port in use before anything else starts.
-            var port = opening.add(build.clientPort(replica, members, lessor, watches, v2));
+            var port = opening.add(factory.clientPort(replica, members, lessor, watchHub, v2));
             opening.add(v2);
             engine.start();
-            opening.add(UpkeepDuties.start(upkeep, replica, calls, time));
+            opening.add(MaintenanceTasks.start(maintenance, replica, calls, time));
             lessor.start();
             opening.add(V2Expiry.start(replica, time));
-            opening.add(WaitingLog.start(replica, network));
-            opening.add(ClusterVersion.start(replica, network));
+            opening.add(LeaderStatusLogger.start(replica, network));
+            opening.add(ClusterVersionMonitor.start(replica, network));
             var clientUrls = config.urls().advertiseClient().texts();
-            opening.add(Publisher.start(replica, config.name(), clientUrls));
-            if (config.finding() instanceof Finding.Elastic) {
-                opening.add(Promoter.start(replica, members));
+            opening.add(MemberPublisher.start(replica, config.name(), clientUrls));
+            if (config.discovery() instanceof DiscoveryMethod.Elastic) {
+                opening.add(LearnerPromoter.start(replica, members));
             }
-            opening.add(build.nominator(replica));
-            var lens = new Lens(engine, replica, port::failures);
-            return new Node(replica, members, lens, ending, opening.keep());
+            opening.add(factory.reconciler(replica));
+            var inspector = new RaftInspector(engine, replica, port::failures);
+            return new Node(replica, members, inspector, shutdown, opening.keep());
         }
     }
 
-    private static void refuseIf(Optional<String> reason) throws StartFailure {
+    private static void refuseIf(Optional<String> reason) throws NodeStartException {
         if (reason.isPresent()) {
-            throw new StartFailure(reason.get());
+            throw new NodeStartException(reason.get());
         }
     }
 
     /**
  * Completes when this node must stop on its own.
  */
-    public CompletableFuture<Ending.Reason> end() {
-        return ending.reason();
+    public CompletableFuture<ShutdownCause.Reason> shutdownReason() {
+        return shutdown.reason();
     }
 
     public Replica replica() {
@@ -126,11 +126,11 @@ public final class Node implements AutoCloseable {
     /**
  * The inspector through which a lab observes this node.
  */
-    Lens lens() {
-        return lens;
+    RaftInspector inspector() {
+        return inspector;
     }
 
-    public Members members() {
+    public MemberService members() {
         return members;
     }
 

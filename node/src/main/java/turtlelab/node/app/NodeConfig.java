@@ -5,16 +5,16 @@ import java.time.Duration;
 import java.util.Optional;
 import turtlelab.node.app.auto.AutoFlags;
 import turtlelab.node.app.auto.HostConfig;
-import turtlelab.node.app.flags.ConfigFailure;
-import turtlelab.node.app.flags.GoDuration;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.app.join.FindingFlags;
+import turtlelab.node.app.flags.ConfigException;
+import turtlelab.node.app.flags.GoDurationParser;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.app.join.DiscoveryFlags;
 import turtlelab.node.app.security.SecurityConfig;
-import turtlelab.node.app.upkeep.UpkeepConfig;
+import turtlelab.node.app.upkeep.MaintenanceConfig;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.discovery.BootstrapFlags;
-import turtlelab.node.discovery.Finding;
-import turtlelab.node.grpc.PingRules;
+import turtlelab.node.discovery.DiscoveryMethod;
+import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.http.AccessRules;
 
 /**
@@ -22,15 +22,15 @@ import turtlelab.node.http.AccessRules;
  */
 public record NodeConfig(
         BootstrapFlags bootstrap,
-        Finding finding,
+        DiscoveryMethod discovery,
         Directories directories,
         Urls urls,
         Behaviour behaviour,
         SecurityConfig security,
         Optional<HostConfig> host) {
 
-    private static final Duration SHORTEST_NOTICES = Duration.ofMillis(100);
-    private static final long USUAL_SNAPSHOT_COUNT = 100_000;
+    private static final Duration MIN_PROGRESS_INTERVAL = Duration.ofMillis(100);
+    private static final long DEFAULT_SNAPSHOT_COUNT = 100_000;
 
     /**
  * The data and WAL directories, and whether writes to them are synced.
@@ -47,7 +47,7 @@ public record NodeConfig(
     public record Behaviour(
             Timing timing,
             Limits limits,
-            UpkeepConfig upkeep,
+            MaintenanceConfig maintenance,
             AccessRules access,
             boolean enableV2,
             boolean strictReconfigCheck,
@@ -56,15 +56,15 @@ public record NodeConfig(
     /**
  * The timing of consensus.
  * @param snapshotCount log entries kept for slow followers; one that needs older entries gets a snapshot
- * @param progressNotices the interval between progress notifications to idle watches
+ * @param progressInterval the interval between progress notifications to idle watches
  */
     public record Timing(
-            Duration heartbeat, Duration election, long snapshotCount, Duration progressNotices) {}
+            Duration heartbeat, Duration election, long snapshotCount, Duration progressInterval) {}
 
     /**
  * The limits on request size, streams per connection, and client ping rate.
  */
-    public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, PingRules pings) {}
+    public record Limits(int maxTxnOps, int maxRequestBytes, int maxStreams, KeepalivePolicy pings) {}
 
     public String name() {
         return bootstrap.name();
@@ -72,29 +72,29 @@ public record NodeConfig(
 
     /**
  * Builds the configuration from the settings.
- * @throws ConfigFailure when etcd would reject it, with etcd's message
+ * @throws ConfigException when etcd would reject it, with etcd's message
  */
-    public static NodeConfig of(Settings given) throws ConfigFailure {
+    public static NodeConfig of(FlagSettings given) throws ConfigException {
         try {
             return read(given);
-        } catch (ConfigFailure e) {
-            throw given.placed(e);
+        } catch (ConfigException e) {
+            throw given.withLocations(e);
         }
     }
 
-    private static NodeConfig read(Settings given) throws ConfigFailure {
+    private static NodeConfig read(FlagSettings given) throws ConfigException {
         var host = AutoFlags.read(given);
-        var settings = host.isPresent() ? AutoFlags.asEtcds(given, host.get()) : given;
-        ConfigCheck.check(settings);
+        var settings = host.isPresent() ? AutoFlags.toEtcdSettings(given, host.get()) : given;
+        ConfigValidator.check(settings);
         var name = settings.text("name");
-        var finding = FindingFlags.read(settings);
+        var discovery = DiscoveryFlags.read(settings);
         var list =
-                new BootstrapFlags.InitialList(initialCluster(settings, finding), token(settings));
+                new BootstrapFlags.InitialList(initialCluster(settings, discovery), token(settings));
         var existing = settings.text("initial-cluster-state").equals("existing");
         return new NodeConfig(
                 new BootstrapFlags(
                         name, settings.urls("initial-advertise-peer-urls"), list, existing),
-                finding,
+                discovery,
                 directories(settings),
                 new Urls(
                         settings.urls("listen-peer-urls"),
@@ -110,13 +110,13 @@ public record NodeConfig(
  * A copy with the bootstrap flags that an auto-cluster host has chosen.
  */
     public NodeConfig with(BootstrapFlags other) {
-        return new NodeConfig(other, finding, directories, urls, behaviour, security, host);
+        return new NodeConfig(other, discovery, directories, urls, behaviour, security, host);
     }
 
     /**
  * With a discovery service, its URL serves as the cluster token.
  */
-    private static String token(Settings settings) {
+    private static String token(FlagSettings settings) {
         var service = settings.text("discovery").replaceAll("/+$", "");
         return service.isEmpty() ? settings.text("initial-cluster-token") : service;
     }
@@ -124,17 +124,17 @@ public record NodeConfig(
     /**
  * As in etcd, a named node without {@code --initial-cluster} is the only initial member. A node that uses discovery also starts with a list of just itself.
  */
-    private static String initialCluster(Settings settings, Finding finding) {
+    private static String initialCluster(FlagSettings settings, DiscoveryMethod discovery) {
         var name = settings.text("name");
-        boolean looks = !(finding instanceof Finding.Listed);
-        if (!looks && (settings.isGiven("initial-cluster") || name.equals("default"))) {
+        boolean discovers = !(discovery instanceof DiscoveryMethod.StaticList);
+        if (!discovers && (settings.isGiven("initial-cluster") || name.equals("default"))) {
             return settings.text("initial-cluster");
         }
         var urls = settings.urls("initial-advertise-peer-urls").texts();
         return String.join(",", urls.stream().map(url -> name + "=" + url).toList());
     }
 
-    private static Directories directories(Settings settings) {
+    private static Directories directories(FlagSettings settings) {
         var data =
                 settings.isGiven("data-dir")
                         ? Path.of(settings.text("data-dir"))
@@ -143,46 +143,46 @@ public record NodeConfig(
                 settings.text("wal-dir").isEmpty()
                         ? data.resolve("member").resolve("wal")
                         : Path.of(settings.text("wal-dir"));
-        return new Directories(data, wal, !settings.truth("unsafe-no-fsync"));
+        return new Directories(data, wal, !settings.bool("unsafe-no-fsync"));
     }
 
-    private static Behaviour behaviour(Settings settings) throws ConfigFailure {
+    private static Behaviour behaviour(FlagSettings settings) throws ConfigException {
         return new Behaviour(
                 new Timing(
                         settings.millis("heartbeat-interval"),
                         settings.millis("election-timeout"),
                         snapshotCount(settings),
-                        progressNotices(settings)),
+                        progressInterval(settings)),
                 new Limits(
                         clamp(settings.number("max-txn-ops")),
                         clamp(settings.number("max-request-bytes")),
                         clamp(settings.number("max-concurrent-streams")),
-                        new PingRules(
+                        new KeepalivePolicy(
                                 duration(settings, "grpc-keepalive-min-time"),
                                 duration(settings, "grpc-keepalive-interval"),
                                 duration(settings, "grpc-keepalive-timeout"))),
-                UpkeepConfig.of(settings),
+                MaintenanceConfig.of(settings),
                 AccessRules.of(settings.text("cors"), settings.text("host-whitelist"))
-                        .withGateway(settings.truth("enable-grpc-gateway")),
-                settings.truth("enable-v2"),
-                settings.truth("strict-reconfig-check"),
-                settings.truth("force-new-cluster"));
+                        .withGateway(settings.bool("enable-grpc-gateway")),
+                settings.bool("enable-v2"),
+                settings.bool("strict-reconfig-check"),
+                settings.bool("force-new-cluster"));
     }
 
     /** As in etcd, 0 stands for the default. */
-    private static long snapshotCount(Settings settings) {
+    private static long snapshotCount(FlagSettings settings) {
         long given = settings.number("snapshot-count");
-        return given == 0 ? USUAL_SNAPSHOT_COUNT : given;
+        return given == 0 ? DEFAULT_SNAPSHOT_COUNT : given;
     }
 
     /** As in etcd: never more often than every 100 ms, and nothing below zero. */
-    private static Duration progressNotices(Settings settings) {
-        var asked = duration(settings, "experimental-watch-progress-notify-interval");
-        return asked.compareTo(SHORTEST_NOTICES) < 0 ? SHORTEST_NOTICES : asked;
+    private static Duration progressInterval(FlagSettings settings) {
+        var requested = duration(settings, "experimental-watch-progress-notify-interval");
+        return requested.compareTo(MIN_PROGRESS_INTERVAL) < 0 ? MIN_PROGRESS_INTERVAL : requested;
     }
 
-    private static Duration duration(Settings settings, String flag) {
-        return GoDuration.parse(settings.text(flag)).orElse(Duration.ZERO);
+    private static Duration duration(FlagSettings settings, String flag) {
+        return GoDurationParser.parse(settings.text(flag)).orElse(Duration.ZERO);
     }
 
     private static int clamp(long number) {

@@ -12,14 +12,14 @@ public final class HeapShares {
     /**
  * Long keys, stored off-heap.
  */
-    public static final long KEYS_OUTSIDE = part(24);
+    public static final long OFF_HEAP_KEYS = part(24);
 
-    public static final long ANSWERS = part(5);
+    public static final long RESPONSES = part(5);
 
     /**
  * The largest single response; its text form takes more.
  */
-    public static final long ONE_ANSWER = part(4);
+    public static final long MAX_RESPONSE = part(4);
 
     /**
  * For large requests; small ones get the same again. More would only queue further on.
@@ -29,7 +29,7 @@ public final class HeapShares {
     /**
  * Long HTTP/1 request headers, which take several times their length while they are read.
  */
-    public static final long HEADS = Math.min(part(1) / 2, 4 << 20);
+    public static final long HEADERS = Math.min(part(1) / 2, 4 << 20);
 
     public static final long WATCHES = part(2);
 
@@ -48,6 +48,6 @@ public final class HeapShares {
     private HeapShares() {}
 
     private static long part(int parts) {
-        return Heap.bytes() / PARTS * parts;
+        return HeapLimit.bytes() / PARTS * parts;
     }
 }

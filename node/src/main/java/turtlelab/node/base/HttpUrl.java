@@ -105,14 +105,14 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
  */
     private static String scheme(String text, String start) {
         if (start.isEmpty()) {
-            throw unreadable(text, "missing protocol scheme");
+            throw parseError(text, "missing protocol scheme");
         }
         if (start.contains("/")) {
             return "";
         }
         var scheme = start.toLowerCase(Locale.ROOT);
         if (!scheme.matches("[a-z][a-z0-9+.-]*")) {
-            throw unreadable(text, "first path segment in URL cannot contain colon");
+            throw parseError(text, "first path segment in URL cannot contain colon");
         }
         return scheme;
     }
@@ -132,7 +132,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         throw new IllegalArgumentException(why + text);
     }
 
-    private static IllegalArgumentException unreadable(String text, String why) {
+    private static IllegalArgumentException parseError(String text, String why) {
         return new IllegalArgumentException("parse " + quoted(text) + ": " + why);
     }
 
@@ -153,7 +153,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         for (int i = 0; i < authority.length(); i++) {
             var c = authority.charAt(i);
             if (c <= ' ' || c == 0x7f || "\"<>\\^`{|}@%".indexOf(c) >= 0) {
-                throw unreadable(
+                throw parseError(
                         text, "invalid character " + quoted(String.valueOf(c)) + " in host name");
             }
         }
@@ -161,7 +161,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         if (colon >= 0
                 && !authority.endsWith("]")
                 && !authority.substring(colon + 1).matches("[0-9]*")) {
-            throw unreadable(text, badPort(authority.substring(colon)));
+            throw parseError(text, badPort(authority.substring(colon)));
         }
     }
 
@@ -179,7 +179,7 @@ public record HttpUrl(String scheme, String host, int port) implements Comparabl
         var digits = colonAndPort.substring(1);
         var port = digits.isEmpty() || digits.length() > 5 ? -1 : Integer.parseInt(digits);
         if (port < 0 || port > MAX_PORT) {
-            throw unreadable(text, badPort(colonAndPort));
+            throw parseError(text, badPort(colonAndPort));
         }
         return port;
     }

@@ -13,10 +13,10 @@ public final class QuotationMarks {
     /**
  * Prefixes the error with its likely cause if the value contains quotation marks.
  */
-    public static String explain(String value, String complaint) {
+    public static String explain(String value, String error) {
         return ANY.matcher(value).find()
                 ? "leave out the quotation marks, they count as part of the value (%s)"
-                        .formatted(complaint)
-                : complaint;
+                        .formatted(error)
+                : error;
     }
 }

@@ -13,12 +13,12 @@ public final class BoltFile {
     /**
  * A bucket header: its root page, or 0 if its only leaf follows inline; and a sequence.
  */
-    static final int BUCKET_HEAD = 16;
+    static final int BUCKET_HEADER = 16;
 
     private final FileChannel file;
-    private final Meta meta;
+    private final BoltMeta meta;
 
-    private BoltFile(FileChannel file, Meta meta) {
+    private BoltFile(FileChannel file, BoltMeta meta) {
         this.file = file;
         this.meta = meta;
     }
@@ -26,22 +26,22 @@ public final class BoltFile {
     /**
  * Whether these first bytes of a file have bbolt's magic number.
  */
-    public static boolean beginsWith(Bytes front) {
-        return Meta.hasMagic(front.asByteBuffer());
+    public static boolean hasMagic(Bytes front) {
+        return BoltMeta.hasMagic(front.asByteBuffer());
     }
 
     /**
  * Reads the two meta pages.
- * @throws Damaged when they are corrupt, or the file is shorter than they state
+ * @throws CorruptBoltException when they are corrupt, or the file is shorter than they state
  */
     public static BoltFile open(FileChannel file) throws IOException {
         var meta = newest(file);
         if (meta.pages() < 0 || meta.pages() > Integer.MAX_VALUE) {
-            throw new Damaged("it claims to have " + meta.pages() + " pages");
+            throw new CorruptBoltException("it claims to have " + meta.pages() + " pages");
         }
         var opened = new BoltFile(file, meta);
         if (file.size() < opened.size()) {
-            throw new Damaged(
+            throw new CorruptBoltException(
                     "it is truncated after %d of %d bytes"
                             .formatted(file.size(), opened.size()));
         }
@@ -51,11 +51,11 @@ public final class BoltFile {
     /**
  * Requires both meta pages: bbolt falls back to the other one, which may silently be older data.
  */
-    private static Meta newest(FileChannel file) throws IOException {
-        var first = Meta.read(0, Pages.read(file, 0, Meta.BYTES));
-        var second = Meta.read(1, Pages.read(file, first.pageSize(), Meta.BYTES));
+    private static BoltMeta newest(FileChannel file) throws IOException {
+        var first = BoltMeta.read(0, BoltPageReader.read(file, 0, BoltMeta.BYTES));
+        var second = BoltMeta.read(1, BoltPageReader.read(file, first.pageSize(), BoltMeta.BYTES));
         if (first.pageSize() != second.pageSize()) {
-            throw new Damaged("its meta pages have different page sizes");
+            throw new CorruptBoltException("its meta pages have different page sizes");
         }
         return Long.compareUnsigned(second.transaction(), first.transaction()) > 0 ? second : first;
     }
@@ -74,23 +74,23 @@ public final class BoltFile {
 
     /**
  * Passes all content to the sink.
- * @throws Damaged at the first corrupt page, possibly after partial output
+ * @throws CorruptBoltException at the first corrupt page, possibly after partial output
  */
     public void read(BoltSink sink) throws IOException {
-        var pages = new Pages(file, meta);
-        TreeWalk.Visitor buckets =
+        var pageReader = new BoltPageReader(file, meta);
+        BoltTreeWalker.Visitor buckets =
                 (name, value, isBucket) -> {
-                    if (!isBucket || value.length() < BUCKET_HEAD) {
-                        throw new Damaged("an entry is outside of all buckets");
+                    if (!isBucket || value.length() < BUCKET_HEADER) {
+                        throw new CorruptBoltException("an entry is outside of all buckets");
                     }
                     sink.bucket(name);
-                    new TreeWalk(pages, entries(sink)).from(root(pages, value.asByteBuffer()));
+                    new BoltTreeWalker(pageReader, entries(sink)).from(root(pageReader, value.asByteBuffer()));
                 };
-        new TreeWalk(pages, buckets).from(pages.take(meta.root()));
-        pages.checkTheRest();
+        new BoltTreeWalker(pageReader, buckets).from(pageReader.load(meta.root()));
+        pageReader.checkFreeList();
     }
 
-    private static TreeWalk.Visitor entries(BoltSink sink) {
+    private static BoltTreeWalker.Visitor entries(BoltSink sink) {
         return (key, value, isBucket) -> {
             if (isBucket) {
                 throw new IOException("it has a bucket inside a bucket, so it is not etcd's");
@@ -99,10 +99,10 @@ public final class BoltFile {
         };
     }
 
-    private static Page root(Pages pages, ByteBuffer bucket) throws IOException {
+    private static BoltPage root(BoltPageReader pageReader, ByteBuffer bucket) throws IOException {
         var id = bucket.order(ByteOrder.LITTLE_ENDIAN).getLong();
         return id != 0
-                ? pages.take(id)
-                : Page.inline("an inline bucket", bucket.position(BUCKET_HEAD).slice());
+                ? pageReader.load(id)
+                : BoltPage.inline("an inline bucket", bucket.position(BUCKET_HEADER).slice());
     }
 }

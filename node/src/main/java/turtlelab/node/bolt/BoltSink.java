@@ -14,7 +14,7 @@ public interface BoltSink {
     /**
  * The same, for a sink that can avoid a copy.
  */
-    default void entry(Bytes key, Value value) throws IOException {
+    default void entry(Bytes key, BoltValue value) throws IOException {
         entry(key, value.encoded());
     }
 }

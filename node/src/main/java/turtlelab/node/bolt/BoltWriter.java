@@ -20,7 +20,7 @@ public final class BoltWriter {
  * The file's content; it must produce the same entries on each call.
  */
     public interface Content {
-        void tell(BoltSink sink) throws IOException;
+        void writeTo(BoltSink sink) throws IOException;
     }
 
     /**
@@ -42,14 +42,14 @@ public final class BoltWriter {
 
     /** Bytes of the file. */
     public long size() {
-        return pages * Page.SIZE;
+        return pages * BoltPage.SIZE;
     }
 
     public void write(Output output) throws IOException {
         for (int id = 0; id < FREE_LIST; id++) {
-            output.write(new Meta(Page.SIZE, root, FREE_LIST, pages, id).page(id));
+            output.write(new BoltMeta(BoltPage.SIZE, root, FREE_LIST, pages, id).page(id));
         }
-        output.write(Page.blank(FREE_LIST, Page.FREE_LIST, 0, 1).clear());
+        output.write(BoltPage.blank(FREE_LIST, BoltPage.FREE_LIST, 0, 1).clear());
         var pass = new Pass(output);
         if (pass.run(content) != root || pass.next != pages) {
             throw new IllegalStateException("the content has changed since it was laid out");
@@ -59,10 +59,10 @@ public final class BoltWriter {
     /**
  * One pass over the content; without an output it only counts pages.
  */
-    private static final class Pass implements BoltSink, TreeWriter.Space {
+    private static final class Pass implements BoltSink, BoltTreeWriter.Allocator {
         private final @Nullable Output output;
-        private final TreeWriter buckets = new TreeWriter(this, Page.BUCKET);
-        private TreeWriter entries = new TreeWriter(this, 0);
+        private final BoltTreeWriter buckets = new BoltTreeWriter(this, BoltPage.BUCKET);
+        private BoltTreeWriter entries = new BoltTreeWriter(this, 0);
         private Bytes name = Bytes.EMPTY;
         private long next = FREE_LIST + 1;
 
@@ -74,7 +74,7 @@ public final class BoltWriter {
  * Returns the ID of the root page.
  */
         long run(Content content) throws IOException {
-            content.tell(this);
+            content.writeTo(this);
             finishBucket();
             return buckets.finish();
         }
@@ -83,21 +83,21 @@ public final class BoltWriter {
         public void bucket(Bytes following) throws IOException {
             finishBucket();
             name = following;
-            entries = new TreeWriter(this, 0);
+            entries = new BoltTreeWriter(this, 0);
         }
 
         @Override
         public void entry(Bytes key, Bytes value) throws IOException {
-            entries.add(key, new Value.Made(value));
+            entries.add(key, new BoltValue.Encoded(value));
         }
 
         @Override
-        public void entry(Bytes key, Value value) throws IOException {
+        public void entry(Bytes key, BoltValue value) throws IOException {
             entries.add(key, value);
         }
 
         @Override
-        public long put(int count, TreeWriter.Node node) throws IOException {
+        public long put(int count, BoltTreeWriter.Node node) throws IOException {
             var id = next;
             next += count;
             if (output != null) {
@@ -108,9 +108,9 @@ public final class BoltWriter {
 
         private void finishBucket() throws IOException {
             if (!name.isEmpty()) {
-                var head = ByteBuffer.allocate(BoltFile.BUCKET_HEAD).order(ByteOrder.LITTLE_ENDIAN);
-                head.putLong(entries.finish());
-                buckets.add(name, new Value.Made(Bytes.wrap(head.array())));
+                var header = ByteBuffer.allocate(BoltFile.BUCKET_HEADER).order(ByteOrder.LITTLE_ENDIAN);
+                header.putLong(entries.finish());
+                buckets.add(name, new BoltValue.Encoded(Bytes.wrap(header.array())));
             }
         }
     }

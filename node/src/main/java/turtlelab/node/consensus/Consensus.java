@@ -9,50 +9,50 @@ import turtlelab.node.base.MemberId;
  */
 public interface Consensus extends AutoCloseable {
     /** Proposes a command from any member; followers forward to the leader. */
-    void propose(Bytes command, Consumer<Refusal> refused);
+    void propose(Bytes command, Consumer<RaftRefusal> refused);
 
     /**
  * Proposes a membership change; it is delivered through {@link StateMachine#changeMembership} with the context.
  * @param term 0 from any member; otherwise it is accepted only while this member is leader in exactly that term, and never forwarded, so a leader's decision does not outlive its term
  */
-    void propose(MembershipChange change, Bytes context, long term, Consumer<Refusal> refused);
+    void propose(MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused);
 
     /**
  * Requests a ReadIndex (thesis 6.4): once this member has applied it, local state is at least as new as everything acknowledged before this call.
  */
-    void readPoint(ReadAnswer answer);
+    void readIndex(ReadCallback callback);
 
     /**
  * Transfers leadership; only the leader can. The callback gets the outcome.
  */
-    void transferLeadership(MemberId to, TransferAnswer answer);
+    void transferLeadership(MemberId to, TransferCallback callback);
 
     /**
  * Runs a short task on the apply thread, between two batches.
  * @return false if it is rejected because of overload or shutdown; an accepted task is also dropped if the node stops before it runs
  */
-    boolean betweenBatches(Runnable errand);
+    boolean betweenBatches(Runnable task);
 
     /**
  * A recent status, for display and health checks; never for decisions about safety.
  */
-    Status status();
+    RaftStatus status();
 
     /**
- * The callback of {@link #readPoint}.
+ * The callback of {@link #readIndex}.
  */
-    interface ReadAnswer {
+    interface ReadCallback {
         void confirmed(long index);
 
-        void refused(Refusal refusal);
+        void refused(RaftRefusal refusal);
     }
 
     /**
  * The callback of {@link #transferLeadership}.
  */
-    interface TransferAnswer {
+    interface TransferCallback {
         void transferred();
 
-        void refused(Refusal refusal);
+        void refused(RaftRefusal refusal);
     }
 }

@@ -15,20 +15,20 @@ public interface StateMachine {
     AppliedState recovered();
 
     /** Applies a {@link EntryKind#COMMAND} or {@link EntryKind#EMPTY} entry. */
-    void apply(Entry entry);
+    void apply(RaftEntry entry);
 
     /**
      * Whether applying an entry, with the end of its batch, is sure to take microseconds whatever
      * the state holds. Such entries may be applied by the engine's thread, between two messages.
      * Engine thread, while nothing is applied.
      */
-    boolean isQuick(Entry entry);
+    boolean isQuick(RaftEntry entry);
 
     /**
  * Applies a membership change entry, which either takes effect now or was refused.
  * @param membership in effect after this entry
  */
-    void changeMembership(Entry entry, AppliedChange change, Membership membership);
+    void changeMembership(RaftEntry entry, AppliedChange change, Membership membership);
 
     /**
  * Signals that a committed batch is applied: responses may be sent, and views may advance.
@@ -43,12 +43,12 @@ public interface StateMachine {
     /**
  * Captures a snapshot of the applied state. This is quick; the slow read runs on another thread.
  */
-    SnapshotReader capture() throws IOException;
+    RaftSnapshotReader capture() throws IOException;
 
     /**
  * Prepares to receive a leader's snapshot. Called, like the writer, on the snapshot thread.
  */
-    SnapshotWriter receive(SnapshotMark mark) throws IOException;
+    RaftSnapshotWriter receive(RaftSnapshotMeta metadata) throws IOException;
 
     /**
  * A new role, term or leader; starts and stops leader-only tasks. Engine thread; must not block.
@@ -57,9 +57,9 @@ public interface StateMachine {
 
     /**
  * Signals that the engine has stopped and makes no more calls.
- * @param atRest false if an entry may be half applied, because its thread failed or did not finish in time; the state must then not be written, as if the process had been killed, and is recovered from the log
+ * @param clean false if an entry may be half applied, because its thread failed or did not finish in time; the state must then not be written, as if the process had been killed, and is recovered from the log
  */
-    default void stopped(boolean atRest) {}
+    default void stopped(boolean clean) {}
 
     /**
  * The position of the last applied entry, and the membership as of it.
@@ -84,5 +84,5 @@ public interface StateMachine {
     /**
  * A node's new role, term and leader.
  */
-    record RoleChange(Role role, long term, MemberId leader) {}
+    record RoleChange(RaftRole role, long term, MemberId leader) {}
 }

@@ -10,11 +10,11 @@ import turtlelab.node.base.MemberIds;
 import turtlelab.node.base.QuotationMarks;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.discovery.BootstrapDecision.Found;
+import turtlelab.node.discovery.BootstrapDecision.NewCluster;
 import turtlelab.node.discovery.BootstrapDecision.Join;
 import turtlelab.node.discovery.BootstrapDecision.Refused;
 import turtlelab.node.discovery.BootstrapDecision.Restart;
-import turtlelab.node.discovery.RemoteCluster.Picture;
+import turtlelab.node.discovery.RemoteCluster.ClusterInfo;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
@@ -33,7 +33,7 @@ public final class Bootstrap {
  * Decides how to start.
  * @param stored the identity from an earlier start, which overrides the flags
  */
-    public BootstrapDecision decide(BootstrapFlags flags, Optional<Identity> stored) {
+    public BootstrapDecision decide(BootstrapFlags flags, Optional<NodeIdentity> stored) {
         if (stored.isPresent()) {
             return new Restart(stored.get());
         }
@@ -57,7 +57,7 @@ public final class Bootstrap {
         if (difference.isPresent()) {
             return new Refused(missing(flags, own, difference.get()));
         }
-        return cluster.hasDuplicateUrl() ? duplicate(cluster) : found(flags, cluster);
+        return cluster.hasDuplicateUrl() ? duplicate(cluster) : newCluster(flags, cluster);
     }
 
     private static String unknown(String name) {
@@ -74,11 +74,11 @@ public final class Bootstrap {
         var listed = new ArrayList<>(own.texts());
         listed.removeAll(advertised);
         if (listed.isEmpty()) {
-            var forgotten = new ArrayList<>(advertised);
-            forgotten.removeAll(own.texts());
+            var unlisted = new ArrayList<>(advertised);
+            unlisted.removeAll(own.texts());
             return "--initial-advertise-peer-urls has %s but missing from --initial-cluster=%s (%s)"
                     .formatted(
-                            String.join(",", forgotten),
+                            String.join(",", unlisted),
                             named(flags.name(), own.texts()),
                             difference);
         }
@@ -90,23 +90,23 @@ public final class Bootstrap {
         return String.join(",", urls.stream().map(url -> name + "=" + url).toList());
     }
 
-    private BootstrapDecision found(BootstrapFlags flags, InitialCluster cluster) {
+    private BootstrapDecision newCluster(BootstrapFlags flags, InitialCluster cluster) {
         var ids = new HashMap<String, MemberId>();
-        var founders = new ArrayList<Peer>();
+        var initialMembers = new ArrayList<Peer>();
         cluster.members()
                 .forEach(
                         (name, urls) -> {
                             var id = MemberIds.forBootstrap(urls, flags.list().token());
                             ids.put(name, id);
-                            founders.add(new Peer(id, urls.texts(), false));
+                            initialMembers.add(new Peer(id, urls.texts(), false));
                         });
-        founders.sort((a, b) -> a.id().compareTo(b.id()));
+        initialMembers.sort((a, b) -> a.id().compareTo(b.id()));
         var self = ids.getOrDefault(flags.name(), MemberId.NONE);
-        if (remote.ask(others(flags, cluster)).filter(it -> it.hasSeenRun(self)).isPresent()) {
+        if (remote.fetchFirst(others(flags, cluster)).filter(it -> it.hasStarted(self)).isPresent()) {
             return new Refused(alreadyBootstrapped(self, flags));
         }
         var id = MemberIds.cluster(ids.values());
-        return new Found(new Identity(id, self, flags.name(), founders));
+        return new NewCluster(new NodeIdentity(id, self, flags.name(), initialMembers));
     }
 
     /**
@@ -127,50 +127,50 @@ public final class Bootstrap {
 
     private BootstrapDecision join(BootstrapFlags flags, InitialCluster cluster) {
         var others = others(flags, cluster);
-        var picture = remote.ask(others).orElse(null);
-        if (picture == null) {
-            return new Refused(silence(others));
+        var info = remote.fetchFirst(others).orElse(null);
+        if (info == null) {
+            return new Refused(noResponse(others));
         }
-        var call = RollCall.of(picture.members(), cluster, comparison);
-        return call.difference()
-                .map(it -> joinByAnother(flags, cluster).orElse(new Refused(it)))
-                .orElseGet(() -> join(flags, picture, call.find(flags.name())));
+        var check = MemberListCheck.of(info.members(), cluster, comparison);
+        return check.difference()
+                .map(it -> joinViaAnyMember(flags, cluster).orElse(new Refused(it)))
+                .orElseGet(() -> join(flags, info, check.find(flags.name())));
     }
 
     /**
  * Queries all members, since the first to respond may not have applied the member add yet. One that matches the list may also be stale, so this node is rejected if any member has seen it run.
  */
-    private Optional<BootstrapDecision> joinByAnother(
+    private Optional<BootstrapDecision> joinViaAnyMember(
             BootstrapFlags flags, InitialCluster cluster) {
-        var pictures = remote.askAll(others(flags, cluster));
-        for (var picture : pictures) {
-            var call = RollCall.of(picture.members(), cluster, comparison);
-            if (call.difference().isEmpty()) {
-                var self = call.find(flags.name());
+        var infos = remote.fetchAll(others(flags, cluster));
+        for (var info : infos) {
+            var check = MemberListCheck.of(info.members(), cluster, comparison);
+            if (check.difference().isEmpty()) {
+                var self = check.find(flags.name());
                 return Optional.of(
-                        pictures.stream().anyMatch(it -> it.hasSeenRun(self.id()))
+                        infos.stream().anyMatch(it -> it.hasStarted(self.id()))
                                 ? new Refused(alreadyBootstrapped(self.id(), flags))
-                                : join(flags, picture, self));
+                                : join(flags, info, self));
             }
         }
         return Optional.empty();
     }
 
-    private static String silence(List<HttpUrl> others) {
+    private static String noResponse(List<HttpUrl> others) {
         var urls = String.join(", ", others.stream().map(HttpUrl::toString).toList());
         return (urls.isEmpty() ? "--initial-cluster lists no other member" : "no response from " + urls)
                 + " (cannot fetch cluster info from peer urls: could not retrieve cluster"
                 + " information from the given URLs)";
     }
 
-    private static BootstrapDecision join(BootstrapFlags flags, Picture picture, MemberInfo self) {
-        for (var other : picture.members()) {
+    private static BootstrapDecision join(BootstrapFlags flags, ClusterInfo info, MemberInfo self) {
+        for (var other : info.members()) {
             if (!other.id().equals(self.id()) && other.name().equals(flags.name())) {
                 return new Refused(nameTaken(flags.name(), other.id()));
             }
         }
         return self.clientUrls().isEmpty()
-                ? new Join(new Identity(picture.cluster(), self.id(), flags.name(), List.of()))
+                ? new Join(new NodeIdentity(info.cluster(), self.id(), flags.name(), List.of()))
                 : new Refused(alreadyBootstrapped(self.id(), flags));
     }
 

@@ -7,17 +7,17 @@ public sealed interface BootstrapDecision {
     /**
  * The node has started before; the bootstrap flags are ignored.
  */
-    record Restart(Identity identity) implements BootstrapDecision {}
+    record Restart(NodeIdentity identity) implements BootstrapDecision {}
 
     /**
  * The node is an initial member of a new cluster.
  */
-    record Found(Identity identity) implements BootstrapDecision {}
+    record NewCluster(NodeIdentity identity) implements BootstrapDecision {}
 
     /**
  * The node was added to a running cluster and replicates its state from there.
  */
-    record Join(Identity identity) implements BootstrapDecision {}
+    record Join(NodeIdentity identity) implements BootstrapDecision {}
 
     /**
  * The node must not start.

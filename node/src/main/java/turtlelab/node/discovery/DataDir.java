@@ -33,31 +33,31 @@ public final class DataDir implements AutoCloseable {
     /**
  * An exception for a directory that cannot be used, with a message for the user.
  */
-    public static final class Unusable extends IOException {
+    public static final class UnusableException extends IOException {
         private static final long serialVersionUID = 1;
 
-        Unusable(String message) {
+        UnusableException(String message) {
             super(message);
         }
     }
 
     /**
  * Creates the directory if needed, restricts it to its owner, and locks it.
- * @throws Unusable if another process uses it, it is a file, or it is etcd's
+ * @throws UnusableException if another process uses it, it is a file, or it is etcd's
  */
     public static DataDir open(Path path) throws IOException {
         var member = path.resolve("member");
         if (Files.exists(path) && !Files.isDirectory(path)) {
-            throw new Unusable("the data dir " + path + " is not a directory");
+            throw new UnusableException("the data dir " + path + " is not a directory");
         }
-        refuseEtcds(path, member);
+        rejectEtcdDataDir(path, member);
         Files.createDirectories(member, PosixFilePermissions.asFileAttribute(OWNER_ONLY));
         Files.setPosixFilePermissions(path, OWNER_ONLY);
         Files.setPosixFilePermissions(member, OWNER_ONLY);
         var file = member.resolve("lock");
         var lock = DirectoryLock.tryAcquire(member);
         if (lock.isEmpty()) {
-            throw new Unusable(
+            throw new UnusableException(
                     "another process is using \""
                             + path
                             + "\" and holds the file lock \""
@@ -73,10 +73,10 @@ public final class DataDir implements AutoCloseable {
     /**
  * Rejects a data dir of etcd, before anything in it is changed.
  */
-    private static void refuseEtcds(Path path, Path member) throws Unusable {
+    private static void rejectEtcdDataDir(Path path, Path member) throws UnusableException {
         var database = member.resolve("snap").resolve("db");
         if (Files.exists(database) && !Files.exists(member.resolve("state.mv"))) {
-            throw new Unusable(
+            throw new UnusableException(
                     ("%s is the data dir of etcd itself: stop that etcd, and bring its data over"
                                     + " with `turtled snapshot restore %s --skip-hash-check"
                                     + " --data-dir NEW`")
@@ -107,14 +107,14 @@ public final class DataDir implements AutoCloseable {
     /**
  * The identity stored at the first start.
  */
-    public Optional<Identity> identity() throws IOException {
+    public Optional<NodeIdentity> identity() throws IOException {
         return IdentityFile.read(member().resolve("identity"));
     }
 
     /**
  * Stores the node's permanent identity; durable on return.
  */
-    public void identify(Identity identity) throws IOException {
+    public void writeIdentity(NodeIdentity identity) throws IOException {
         IdentityFile.write(member().resolve("identity"), identity);
         keepEtcdOut(member());
     }

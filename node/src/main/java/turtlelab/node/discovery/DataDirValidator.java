@@ -27,7 +27,7 @@ public final class DataDirValidator {
     private static final Logger LOG = LoggerFactory.getLogger(DataDirValidator.class);
     private static final Pattern SEGMENT = Pattern.compile("[0-9a-f]{16}-[0-9a-f]{16}\\.wal");
 
-    private final Identity identity;
+    private final NodeIdentity identity;
     private final Path walDir;
     private final Path walIdentity;
     private final Path stateFile;
@@ -44,7 +44,7 @@ public final class DataDirValidator {
         FORCE_NEW_CLUSTER
     }
 
-    public DataDirValidator(Identity identity, DataDir data, Path walDir, Policy policy) {
+    public DataDirValidator(NodeIdentity identity, DataDir data, Path walDir, Policy policy) {
         this.identity = identity;
         this.walDir = walDir;
         this.walIdentity = walDir.resolve("identity");
@@ -64,15 +64,15 @@ public final class DataDirValidator {
         checkComplete(state);
         if (forced || state.provenance().isEmpty()) {
             state.setProvenance(
-                    new Provenance(identity.cluster(), identity.member(), state.mark().index()));
-            state.commit(state.mark());
+                    new Provenance(identity.cluster(), identity.member(), state.metadata().index()));
+            state.commit(state.metadata());
             state.sync();
         }
     }
 
     /** Checks that the WAL reaches the state, and tracks its segments from now on. */
     public void checkWal(Wal wal, Storage state) throws IOException {
-        var applied = state.mark();
+        var applied = state.metadata();
         var last = wal.last();
         // A crash just after a snapshot was installed leaves the state ahead of the WAL.
         boolean fromWal = applied.index() > state.provenance().orElseThrow().snapshotIndex();
@@ -103,7 +103,7 @@ public final class DataDirValidator {
     }
 
     private void checkComplete(Storage state) throws IOException {
-        boolean hasState = state.mark().index() > 0;
+        boolean hasState = state.metadata().index() > 0;
         boolean hasRun = Files.exists(lastSegment) || Files.exists(walIdentity);
         var newest = newestSegment();
         var recorded = recordedSegment();

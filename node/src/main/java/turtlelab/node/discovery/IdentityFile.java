@@ -19,7 +19,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Peer;
 
 /**
- * An {@link Identity} on disk: lines of text with a checksum, complete or not there at all.
+ * An {@link NodeIdentity} on disk: lines of text with a checksum, complete or not there at all.
  *
  * <pre>
  * turtled 1
@@ -31,11 +31,11 @@ import turtlelab.node.consensus.Peer;
  * </pre>
  */
 final class IdentityFile {
-    private static final String HEAD = "turtled 1";
+    private static final String HEADER = "turtled 1";
 
     private IdentityFile() {}
 
-    static void write(Path file, Identity identity) throws IOException {
+    static void write(Path file, NodeIdentity identity) throws IOException {
         var temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (var channel =
                 FileChannel.open(
@@ -58,7 +58,7 @@ final class IdentityFile {
     /**
  * Reads the identity; empty if there is no file. Throws if the file is damaged.
  */
-    static Optional<Identity> read(Path file) throws IOException {
+    static Optional<NodeIdentity> read(Path file) throws IOException {
         if (!Files.exists(file)) {
             return Optional.empty();
         }
@@ -72,44 +72,44 @@ final class IdentityFile {
         }
     }
 
-    private static String text(Identity identity) {
+    private static String text(NodeIdentity identity) {
         var lines = new ArrayList<String>();
-        lines.add(HEAD);
+        lines.add(HEADER);
         lines.add("cluster " + identity.cluster().hex());
         lines.add("member " + identity.member().hex());
         lines.add("name " + identity.name().replaceAll("\\R", " "));
-        for (var founder : identity.founders()) {
-            lines.add("founder " + founder.id().hex() + " " + String.join(",", founder.peerUrls()));
+        for (var peer : identity.initialMembers()) {
+            lines.add("founder " + peer.id().hex() + " " + String.join(",", peer.peerUrls()));
         }
         var body = String.join("\n", lines) + "\n";
         return body + "crc32c " + checksum(body) + "\n";
     }
 
-    private static Identity parse(String text) {
+    private static NodeIdentity parse(String text) {
         var end = text.lastIndexOf("crc32c ");
         var body = text.substring(0, Math.max(end, 0));
         if (end < 0 || !text.substring(end + 7).strip().equals(checksum(body))) {
             throw new IllegalArgumentException("checksum mismatch");
         }
         var lines = body.lines().toList();
-        if (!lines.getFirst().equals(HEAD)) {
+        if (!lines.getFirst().equals(HEADER)) {
             throw new IllegalArgumentException("unknown format " + lines.getFirst());
         }
-        return new Identity(
+        return new NodeIdentity(
                 ClusterId.ofHex(value(lines.get(1), "cluster ")),
                 MemberId.ofHex(value(lines.get(2), "member ")),
                 value(lines.get(3), "name "),
-                founders(lines.subList(4, lines.size())));
+                initialMembers(lines.subList(4, lines.size())));
     }
 
-    private static List<Peer> founders(List<String> lines) {
-        var founders = new ArrayList<Peer>();
+    private static List<Peer> initialMembers(List<String> lines) {
+        var initialMembers = new ArrayList<Peer>();
         for (var line : lines) {
-            var words = value(line, "founder ").split(" ", 2);
-            var urls = Arrays.asList(words[1].split(","));
-            founders.add(new Peer(MemberId.ofHex(words[0]), urls, false));
+            var fields = value(line, "founder ").split(" ", 2);
+            var urls = Arrays.asList(fields[1].split(","));
+            initialMembers.add(new Peer(MemberId.ofHex(fields[0]), urls, false));
         }
-        return founders;
+        return initialMembers;
     }
 
     private static String value(String line, String key) {

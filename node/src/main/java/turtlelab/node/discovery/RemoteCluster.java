@@ -14,15 +14,15 @@ public interface RemoteCluster {
     /**
  * A client that contacts no peer.
  */
-    RemoteCluster NOBODY =
+    RemoteCluster NONE =
             new RemoteCluster() {
                 @Override
-                public Optional<Picture> ask(List<HttpUrl> peers) {
+                public Optional<ClusterInfo> fetchFirst(List<HttpUrl> peers) {
                     return Optional.empty();
                 }
 
                 @Override
-                public List<Picture> askAll(List<HttpUrl> peers) {
+                public List<ClusterInfo> fetchAll(List<HttpUrl> peers) {
                     return List.of();
                 }
             };
@@ -30,19 +30,19 @@ public interface RemoteCluster {
     /**
  * Returns the first response, if any. A peer that accepts the connection gets about eight seconds, since it may just be busy.
  */
-    Optional<Picture> ask(List<HttpUrl> peers);
+    Optional<ClusterInfo> fetchFirst(List<HttpUrl> peers);
 
     /**
  * Returns all responses, with the same timeout.
  */
-    List<Picture> askAll(List<HttpUrl> peers);
+    List<ClusterInfo> fetchAll(List<HttpUrl> peers);
 
     /** A cluster as one of its members sees it. */
-    record Picture(ClusterId cluster, List<MemberInfo> members) {
+    record ClusterInfo(ClusterId cluster, List<MemberInfo> members) {
         /**
  * Whether the member has ever started, as shown by its published client URLs.
  */
-        boolean hasSeenRun(MemberId id) {
+        boolean hasStarted(MemberId id) {
             return members.stream()
                     .anyMatch(it -> it.id().equals(id) && !it.clientUrls().isEmpty());
         }

@@ -10,7 +10,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /**
- * The Netty event loops of a server behind a {@link Door}. They close all connections on stop.
+ * The Netty event loops of a server behind a {@link ProtocolRoute}. They close all connections on stop.
  */
 public final class EventLoops extends MultiThreadIoEventLoopGroup {
     private static final int THREADS = 2;

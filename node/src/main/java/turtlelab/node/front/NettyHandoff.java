@@ -10,41 +10,41 @@ import java.net.SocketAddress;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.tls.Line;
-import turtlelab.node.tls.LineChannel;
+import turtlelab.node.tls.AcceptedConnection;
+import turtlelab.node.tls.AcceptedChannel;
 
 /**
  * A Netty server channel that never listens: its connections are handed in. Give it to a Netty
- * server as its channel, start the server, then use it as the {@link Receiver} of a {@link Door}.
+ * server as its channel, start the server, then use it as the {@link ConnectionReceiver} of a {@link ProtocolRoute}.
  */
-public final class NettyHandoff extends AbstractServerChannel implements Receiver {
+public final class NettyHandoff extends AbstractServerChannel implements ConnectionReceiver {
     private final ChannelConfig config = new DefaultChannelConfig(this);
-    private final Consumer<Channel> greeting;
+    private final Consumer<Channel> onConnect;
     private volatile @Nullable SocketAddress bound;
     private volatile boolean open = true;
 
     /**
  * 
- * @param greeting called for each connection after its handlers are added, before the first read
+ * @param onConnect called for each connection after its handlers are added, before the first read
  */
-    public NettyHandoff(Consumer<Channel> greeting) {
-        this.greeting = greeting;
+    public NettyHandoff(Consumer<Channel> onConnect) {
+        this.onConnect = onConnect;
     }
 
     @Override
-    public void take(Line line) throws IOException {
+    public void accept(AcceptedConnection connection) throws IOException {
         if (!isActive()) {
             throw new IOException("the server behind this port is not running");
         }
         try {
-            eventLoop().execute(() -> adopt(line));
+            eventLoop().execute(() -> adopt(connection));
         } catch (RejectedExecutionException e) {
             throw new IOException("the server behind this port is stopping", e);
         }
     }
 
-    private void adopt(Line line) {
-        pipeline().fireChannelRead(LineChannel.of(this, line, greeting));
+    private void adopt(AcceptedConnection connection) {
+        pipeline().fireChannelRead(AcceptedChannel.of(this, connection, onConnect));
         pipeline().fireChannelReadComplete();
     }
 

@@ -12,7 +12,7 @@ import static io.grpc.Status.Code.UNKNOWN;
 
 import io.grpc.Status;
 import turtlelab.node.consensus.ChangeRefusal;
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Rejection;
 
@@ -188,7 +188,7 @@ public enum EtcdError {
     /**
  * Maps a proposal that Raft rejected; it is never applied.
  */
-    public static EtcdError of(Refusal refusal) {
+    public static EtcdError of(RaftRefusal refusal) {
         return switch (refusal) {
             case NO_LEADER -> NO_LEADER;
             case OVERLOADED -> TOO_MANY_REQUESTS;
@@ -203,8 +203,8 @@ public enum EtcdError {
     /**
  * Maps a failed ReadIndex.
  */
-    public static EtcdError of(Outcome.ReadPoint point) {
-        return point.refusal().map(EtcdError::of).orElse(TIMED_OUT);
+    public static EtcdError of(Outcome.ReadIndex readIndex) {
+        return readIndex.refusal().map(EtcdError::of).orElse(TIMED_OUT);
     }
 
     /**

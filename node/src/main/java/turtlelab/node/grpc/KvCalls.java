@@ -17,111 +17,111 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import turtlelab.node.grpc.auth.Guard;
-import turtlelab.node.grpc.room.AnswerBudget;
+import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.room.ResponseMemoryPool;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.AnswerRoom;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.Demand;
-import turtlelab.node.state.kv.KvAnswer;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.RequiredPermission;
+import turtlelab.node.state.kv.KvResponse;
 import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.OperationCheck;
+import turtlelab.node.state.kv.OperationValidator;
 
 /**
  * The calls of etcd's KV service. Writes go through {@link Replica#execute}, linearizable reads wait for a ReadIndex, and serializable reads run at once. Small responses are built on the thread that completes the replica's future, saving a hand-off; potentially large ones on the reader threads.
  */
 final class KvCalls {
-    private static final Outcome.ReadPoint HERE_AND_NOW =
-            new Outcome.ReadPoint(Optional.empty(), false);
+    private static final Outcome.ReadIndex LOCAL_READ =
+            new Outcome.ReadIndex(Optional.empty(), false);
 
-    private final Guard guard;
+    private final AuthGuard guard;
     private final Replica replica;
-    private final Headers headers;
+    private final ResponseHeaders headers;
     private final RequestLimits limits;
     private final Executor readers;
-    private final AnswerBudget answers;
+    private final ResponseMemoryPool responseBudget;
 
-    KvCalls(Guard guard, RequestLimits limits, Executor readers) {
+    KvCalls(AuthGuard guard, RequestLimits limits, Executor readers) {
         this.guard = guard;
         this.replica = guard.replica();
-        this.headers = new Headers(replica);
+        this.headers = new ResponseHeaders(replica);
         this.limits = limits;
         this.readers = readers;
-        this.answers = new AnswerBudget(limits.answerBytes(), limits.patience());
+        this.responseBudget = new ResponseMemoryPool(limits.responseBytes(), limits.waitTimeout());
     }
 
-    CompletableFuture<Reply<PutResponse>> put(PutRequest request, Asker asker) {
+    CompletableFuture<RpcResult<PutResponse>> put(PutRequest request, AuthInfo auth) {
         return write(
                 request,
-                asker,
-                FromWire.put(request),
-                (at, result) -> ToWire.put(at, (KvResult.Put) result));
+                auth,
+                RequestMapper.put(request),
+                (at, result) -> ResponseMapper.put(at, (KvResult.Put) result));
     }
 
-    CompletableFuture<Reply<DeleteRangeResponse>> deleteRange(
-            DeleteRangeRequest request, Asker asker) {
+    CompletableFuture<RpcResult<DeleteRangeResponse>> deleteRange(
+            DeleteRangeRequest request, AuthInfo auth) {
         return write(
                 request,
-                asker,
-                FromWire.delete(request),
-                (at, result) -> ToWire.deleted(at, (KvResult.Deleted) result));
+                auth,
+                RequestMapper.delete(request),
+                (at, result) -> ResponseMapper.deleted(at, (KvResult.Deleted) result));
     }
 
-    CompletableFuture<Reply<RangeResponse>> range(RangeRequest request, Asker asker) {
-        var range = FromWire.range(request);
+    CompletableFuture<RpcResult<RangeResponse>> range(RangeRequest request, AuthInfo auth) {
+        var range = RequestMapper.range(request);
         var refusal = refusal(range);
         if (refusal.isPresent()) {
-            return answer(Reply.failed(refusal.get()));
+            return completed(RpcResult.failed(refusal.get()));
         }
         return read(
                 request.getSerializable(),
-                asker,
+                auth,
                 range,
-                room ->
+                budget ->
                         reply(
-                                replica.state().kv().range(range, room),
+                                replica.state().kv().range(range, budget),
                                 result -> ranged((KvResult.Ranged) result)));
     }
 
-    CompletableFuture<Reply<TxnResponse>> txn(TxnRequest request, Asker asker) {
-        if (!TxnShape.hasKnownCompares(request)) {
-            return answer(Reply.failed(EtcdError.INVALID_COMPARE));
+    CompletableFuture<RpcResult<TxnResponse>> txn(TxnRequest request, AuthInfo auth) {
+        if (!TxnRequestChecks.hasKnownCompares(request)) {
+            return completed(RpcResult.failed(EtcdError.INVALID_COMPARE));
         }
-        var txn = FromWire.txn(request, replica.state().kv().compactedRevision());
-        if (!Weight.isReadOnly(txn)) {
+        var txn = RequestMapper.txn(request, replica.state().kv().compactedRevision());
+        if (!OperationCost.isReadOnly(txn)) {
             return write(
-                    request, asker, txn, (at, result) -> ToWire.txn(at, (KvResult.TxnDone) result));
+                    request, auth, txn, (at, result) -> ResponseMapper.txn(at, (KvResult.TxnDone) result));
         }
         var refusal = refusal(txn);
         if (refusal.isPresent()) {
-            return answer(Reply.failed(refusal.get()));
+            return completed(RpcResult.failed(refusal.get()));
         }
         return read(
-                TxnShape.isSerializable(request),
-                asker,
+                TxnRequestChecks.isSerializable(request),
+                auth,
                 txn,
-                room ->
+                budget ->
                         reply(
-                                replica.state().kv().readOnlyTxn(txn, room),
+                                replica.state().kv().readOnlyTxn(txn, budget),
                                 result -> done((KvResult.TxnDone) result)));
     }
 
-    CompletableFuture<Reply<CompactionResponse>> compact(CompactionRequest request, Asker asker) {
-        return replica.execute(Command.sentBy(asker, new Command.Compact(request.getRevision())))
+    CompletableFuture<RpcResult<CompactionResponse>> compact(CompactionRequest request, AuthInfo auth) {
+        return replica.execute(Command.sentBy(auth, new Command.Compact(request.getRevision())))
                 .thenCompose(
                         outcome ->
                                 request.getPhysical() && isDone(outcome)
-                                        ? replica.upkeep().compacted().thenApply(_ -> outcome)
+                                        ? replica.maintenance().compacted().thenApply(_ -> outcome)
                                         : CompletableFuture.completedFuture(outcome))
-                .thenApply(outcome -> Reply.of(outcome, _ -> compacted()));
+                .thenApply(outcome -> RpcResult.of(outcome, _ -> compacted()));
     }
 
     private static boolean isDone(Outcome outcome) {
-        return outcome instanceof Outcome.Applied(Result.Done _, _, _);
+        return outcome instanceof Outcome.Applied(ApplyResult.Done _, _, _);
     }
 
     private CompactionResponse compacted() {
@@ -129,112 +129,112 @@ final class KvCalls {
     }
 
     private RangeResponse ranged(KvResult.Ranged ranged) {
-        return ToWire.ranged(headers.at(ranged.revision()), ranged);
+        return ResponseMapper.ranged(headers.at(ranged.revision()), ranged);
     }
 
     private TxnResponse done(KvResult.TxnDone txn) {
-        return ToWire.txn(headers.at(txn.revision()), txn);
+        return ResponseMapper.txn(headers.at(txn.revision()), txn);
     }
 
-    private <A> CompletableFuture<Reply<A>> write(
+    private <A> CompletableFuture<RpcResult<A>> write(
             MessageLite request,
-            Asker asker,
+            AuthInfo auth,
             Operation operation,
             BiFunction<ResponseHeader, KvResult, A> message) {
         var refusal = refusal(operation).or(() -> tooLarge(request));
         if (refusal.isPresent()) {
-            return answer(Reply.failed(refusal.get()));
+            return completed(RpcResult.failed(refusal.get()));
         }
-        return holding(
+        return withBudget(
                 share ->
                         on(
-                                Weight.isLight(operation),
+                                OperationCost.isLight(operation),
                                 replica.execute(
-                                        Command.sentBy(asker, new Command.Write(operation)), share),
+                                        Command.sentBy(auth, new Command.Write(operation)), share),
                                 outcome ->
-                                        Reply.of(outcome, applied -> written(applied, message))));
+                                        RpcResult.of(outcome, applied -> written(applied, message))));
     }
 
     private <A> A written(
             Outcome.Applied applied, BiFunction<ResponseHeader, KvResult, A> message) {
-        if (applied.result() instanceof Result.Kv(var result, var revision)) {
+        if (applied.result() instanceof ApplyResult.Kv(var result, var revision)) {
             return message.apply(headers.at(revision, applied.term()), result);
         }
         throw new IllegalStateException("unexpected result of a write: " + applied.result());
     }
 
-    private <A> CompletableFuture<Reply<A>> read(
+    private <A> CompletableFuture<RpcResult<A>> read(
             boolean serializable,
-            Asker asker,
+            AuthInfo auth,
             Operation operation,
-            Function<AnswerRoom, Reply<A>> unguarded) {
-        var demand = new Demand.Keys(operation);
-        Function<AnswerRoom, Reply<A>> read =
-                room -> guard.reading(asker, demand, () -> unguarded.apply(room));
-        var point =
+            Function<ResponseBudget, RpcResult<A>> unguarded) {
+        var required = new RequiredPermission.Keys(operation);
+        Function<ResponseBudget, RpcResult<A>> read =
+                budget -> guard.authorizedRead(auth, required, () -> unguarded.apply(budget));
+        var readIndex =
                 serializable
-                        ? CompletableFuture.completedFuture(HERE_AND_NOW)
-                        : replica.readPoint();
-        return holding(
+                        ? CompletableFuture.completedFuture(LOCAL_READ)
+                        : replica.readIndex();
+        return withBudget(
                 share ->
                         on(
-                                        Weight.isLight(operation),
-                                        point,
+                                        OperationCost.isLight(operation),
+                                        readIndex,
                                         at ->
                                                 at.confirmed()
                                                         ? read.apply(share)
-                                                        : Reply.<A>failed(EtcdError.of(at)))
-                                .thenCompose(reply -> inTurn(share, reply, read)));
+                                                        : RpcResult.<A>failed(EtcdError.of(at)))
+                                .thenCompose(rpcResult -> retryWithBudget(share, rpcResult, read)));
     }
 
     /**
  * Retries a read each time more response memory is granted.
  */
-    private <A> CompletableFuture<Reply<A>> inTurn(
-            AnswerBudget.Share share, Reply<A> reply, Function<AnswerRoom, Reply<A>> read) {
-        if (!(reply instanceof Reply.Failed<A>(var error)) || error != EtcdError.ANSWERS_CROWDED) {
-            return answer(reply);
+    private <A> CompletableFuture<RpcResult<A>> retryWithBudget(
+            ResponseMemoryPool.Share share, RpcResult<A> rpcResult, Function<ResponseBudget, RpcResult<A>> read) {
+        if (!(rpcResult instanceof RpcResult.Failed<A>(var error)) || error != EtcdError.ANSWERS_CROWDED) {
+            return completed(rpcResult);
         }
-        return share.turn()
+        return share.awaitMore()
                 .thenComposeAsync(
-                        has -> has ? inTurn(share, read.apply(share), read) : answer(reply),
+                        granted -> granted ? retryWithBudget(share, read.apply(share), read) : completed(rpcResult),
                         readers);
     }
 
     /**
  * Runs a call with a share of the response budget, which is released if the call fails.
  */
-    private <A> CompletableFuture<Reply<A>> holding(
-            Function<AnswerBudget.Share, CompletableFuture<Reply<A>>> call) {
-        var share = answers.share();
+    private <A> CompletableFuture<RpcResult<A>> withBudget(
+            Function<ResponseMemoryPool.Share, CompletableFuture<RpcResult<A>>> call) {
+        var share = responseBudget.share();
         return call.apply(share)
                 .whenComplete(
-                        (reply, _) -> {
-                            if (!(reply instanceof Reply.Ok<A>)) {
+                        (rpcResult, _) -> {
+                            if (!(rpcResult instanceof RpcResult.Ok<A>)) {
                                 share.close();
                             }
                         })
                 .thenApply(
-                        reply ->
-                                reply instanceof Reply.Ok<A>(var message, _)
-                                        ? new Reply.Ok<>(message, share)
-                                        : reply);
+                        rpcResult ->
+                                rpcResult instanceof RpcResult.Ok<A>(var message, _)
+                                        ? new RpcResult.Ok<>(message, share)
+                                        : rpcResult);
     }
 
-    private <T, A> CompletableFuture<Reply<A>> on(
-            boolean light, CompletableFuture<T> known, Function<T, Reply<A>> then) {
-        return light ? known.thenApply(then) : known.thenApplyAsync(then, readers);
+    private <T, A> CompletableFuture<RpcResult<A>> on(
+            boolean light, CompletableFuture<T> future, Function<T, RpcResult<A>> then) {
+        return light ? future.thenApply(then) : future.thenApplyAsync(then, readers);
     }
 
-    private static <A> Reply<A> reply(KvAnswer answer, Function<KvResult, A> message) {
+    private static <A> RpcResult<A> reply(KvResponse answer, Function<KvResult, A> message) {
         return switch (answer) {
-            case KvAnswer.Answered(var result) -> Reply.ok(message.apply(result));
-            case KvAnswer.Refused(var rejection) -> Reply.refused(rejection);
+            case KvResponse.Success(var result) -> RpcResult.ok(message.apply(result));
+            case KvResponse.Refused(var rejection) -> RpcResult.refused(rejection);
         };
     }
 
     private Optional<EtcdError> refusal(Operation operation) {
-        return OperationCheck.refusal(operation, limits.maxTxnOps()).map(EtcdError::of);
+        return OperationValidator.rejection(operation, limits.maxTxnOps()).map(EtcdError::of);
     }
 
     private Optional<EtcdError> tooLarge(MessageLite request) {
@@ -243,7 +243,7 @@ final class KvCalls {
                 : Optional.empty();
     }
 
-    private static <A> CompletableFuture<Reply<A>> answer(Reply<A> reply) {
-        return CompletableFuture.completedFuture(reply);
+    private static <A> CompletableFuture<RpcResult<A>> completed(RpcResult<A> rpcResult) {
+        return CompletableFuture.completedFuture(rpcResult);
     }
 }

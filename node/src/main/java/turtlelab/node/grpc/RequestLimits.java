@@ -7,19 +7,19 @@ import turtlelab.node.base.HeapShares;
  * The limits on single requests and on all requests together.
  * @param maxTxnOps operations in a transaction ({@code --max-txn-ops})
  * @param maxRequestBytes size of a write request ({@code --max-request-bytes})
- * @param answerBytes the memory budget of all unsent KV responses
+ * @param responseBytes the memory budget of all unsent KV responses
  * @param requestBytes the memory budget of all large requests in progress, and separately of all small ones
- * @param patience how long large requests and responses wait for memory
+ * @param waitTimeout how long large requests and responses wait for memory
  * @param maxStreams gRPC calls open on one connection, 0 for no limit ({@code --max-concurrent-streams})
  */
 public record RequestLimits(
         int maxTxnOps,
         int maxRequestBytes,
-        long answerBytes,
+        long responseBytes,
         long requestBytes,
-        Duration patience,
+        Duration waitTimeout,
         int maxStreams) {
-    private static final Duration PATIENCE = Duration.ofSeconds(5);
+    private static final Duration WAIT_TIMEOUT = Duration.ofSeconds(5);
 
     /** etcd's defaults: 128 operations, 1.5 MiB. */
     public static final RequestLimits STANDARD = new RequestLimits(128, 1_572_864);
@@ -30,7 +30,7 @@ public record RequestLimits(
  * Uses the memory budgets derived from this process's heap.
  */
     public RequestLimits(int maxTxnOps, int maxRequestBytes) {
-        this(maxTxnOps, maxRequestBytes, HeapShares.ANSWERS, HeapShares.REQUESTS, PATIENCE);
+        this(maxTxnOps, maxRequestBytes, HeapShares.RESPONSES, HeapShares.REQUESTS, WAIT_TIMEOUT);
     }
 
     /**
@@ -39,15 +39,15 @@ public record RequestLimits(
     public RequestLimits(
             int maxTxnOps,
             int maxRequestBytes,
-            long answerBytes,
+            long responseBytes,
             long requestBytes,
-            Duration patience) {
-        this(maxTxnOps, maxRequestBytes, answerBytes, requestBytes, patience, 0);
+            Duration waitTimeout) {
+        this(maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, 0);
     }
 
-    public RequestLimits withMaxStreams(int most) {
+    public RequestLimits withMaxStreams(int max) {
         return new RequestLimits(
-                maxTxnOps, maxRequestBytes, answerBytes, requestBytes, patience, most);
+                maxTxnOps, maxRequestBytes, responseBytes, requestBytes, waitTimeout, max);
     }
 
     /** The largest message that is read from a connection at all. */

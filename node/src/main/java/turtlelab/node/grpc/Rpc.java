@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 public record Rpc<Q extends Message, A extends Message>(
         MethodDescriptor<Q, A> method,
         String path,
-        BiFunction<Q, Metadata, CompletableFuture<Reply<A>>> call,
+        BiFunction<Q, Metadata, CompletableFuture<RpcResult<A>>> call,
         CallCounter counter) {
     private static final Logger LOG = LoggerFactory.getLogger(Rpc.class);
 
@@ -38,13 +38,13 @@ public record Rpc<Q extends Message, A extends Message>(
     /**
      * Calls and counts. Never throws, and the future never fails: a bug becomes an internal error.
      */
-    public CompletableFuture<Reply<A>> invoke(Q request, Metadata headers) {
+    public CompletableFuture<RpcResult<A>> invoke(Q request, Metadata headers) {
         counter.start();
         counter.receive();
         return begin(request, headers).handle(this::end);
     }
 
-    private CompletableFuture<Reply<A>> begin(Q request, Metadata headers) {
+    private CompletableFuture<RpcResult<A>> begin(Q request, Metadata headers) {
         try {
             return call.apply(request, headers);
         } catch (RuntimeException e) {
@@ -52,17 +52,17 @@ public record Rpc<Q extends Message, A extends Message>(
         }
     }
 
-    private Reply<A> end(@Nullable Reply<A> known, @Nullable Throwable failure) {
-        var reply = known == null ? Reply.<A>failed(error(failure)) : known;
-        if (reply instanceof Reply.Ok<A>) {
+    private RpcResult<A> end(@Nullable RpcResult<A> result, @Nullable Throwable failure) {
+        var rpcResult = result == null ? RpcResult.<A>failed(error(failure)) : result;
+        if (rpcResult instanceof RpcResult.Ok<A>) {
             counter.send();
         }
         counter.end(
-                switch (reply) {
-                    case Reply.Ok<A> _ -> Status.Code.OK;
-                    case Reply.Failed<A>(var error) -> error.code();
+                switch (rpcResult) {
+                    case RpcResult.Ok<A> _ -> Status.Code.OK;
+                    case RpcResult.Failed<A>(var error) -> error.code();
                 });
-        return reply;
+        return rpcResult;
     }
 
     private EtcdError error(@Nullable Throwable failure) {

@@ -1,7 +1,7 @@
 package turtlelab.node.grpc;
 
-import static turtlelab.node.state.auth.Demand.Rank.ANY_USER;
-import static turtlelab.node.state.auth.Demand.Rank.ROOT;
+import static turtlelab.node.state.auth.RequiredPermission.Level.ANY_USER;
+import static turtlelab.node.state.auth.RequiredPermission.Level.ROOT;
 
 import com.google.protobuf.Message;
 import io.etcd.jetcd.api.AlarmRequest;
@@ -21,36 +21,36 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.auth.AccountCalls;
 import turtlelab.node.grpc.auth.AccountReads;
 import turtlelab.node.grpc.auth.AuthStatus;
-import turtlelab.node.grpc.auth.Guard;
-import turtlelab.node.grpc.auth.UsersCall;
+import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.auth.AuthenticatedCall;
 import turtlelab.node.grpc.lease.LeaseCalls;
 import turtlelab.node.grpc.lease.LeaseListing;
 import turtlelab.node.grpc.lock.ElectionCalls;
 import turtlelab.node.grpc.lock.LockCalls;
 import turtlelab.node.grpc.maintenance.MaintenanceCalls;
-import turtlelab.node.grpc.stream.SoundData;
+import turtlelab.node.grpc.stream.CorruptionFilter;
 import turtlelab.node.lease.Lessor;
-import turtlelab.node.lease.queue.Queues;
-import turtlelab.node.member.Members;
+import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.auth.RequiredPermission;
 
 /**
  * A table of the v3 API's unary calls, with their gateway paths and handlers.
  */
 public final class V3Calls {
-    private final Guard guard;
+    private final AuthGuard guard;
     private final Replica replica;
-    private final SoundData sound;
+    private final CorruptionFilter corruptionFilter;
 
-    private V3Calls(Guard guard) {
+    private V3Calls(AuthGuard guard) {
         this.guard = guard;
         this.replica = guard.replica();
-        this.sound = new SoundData(replica.upkeep().soundness());
+        this.corruptionFilter = new CorruptionFilter(replica.maintenance().corruptionGate());
     }
 
     /**
@@ -58,13 +58,13 @@ public final class V3Calls {
  * @param readers runs potentially large reads; may reject them when overloaded
  */
     public static List<Rpc<?, ?>> of(
-            Guard guard,
-            Members members,
+            AuthGuard guard,
+            MemberService members,
             Lessor lessor,
-            Queues queues,
+            LockQueues queues,
             RequestLimits limits,
             Executor readers,
-            Demand toListMembers) {
+            RequiredPermission toListMembers) {
         var table = new V3Calls(guard);
         return Stream.of(
                         table.kv(new KvCalls(guard, limits, readers)),
@@ -78,7 +78,7 @@ public final class V3Calls {
     }
 
     /** The calls of the Auth service. */
-    public static List<Rpc<?, ?>> ofAccounts(Guard guard, AccountCalls calls) {
+    public static List<Rpc<?, ?>> ofAccounts(AuthGuard guard, AccountCalls calls) {
         var table = new V3Calls(guard);
         var reads = new AccountReads(guard);
         return Stream.concat(table.users(calls, reads), table.roles(calls, reads)).toList();
@@ -108,8 +108,8 @@ public final class V3Calls {
                 rpc(AuthGrpc.getRoleGetMethod(), "/auth/role/get", reads::role),
                 rpc(AuthGrpc.getRoleListMethod(), "/auth/role/list", reads::roles),
                 rpc(AuthGrpc.getRoleDeleteMethod(), "/auth/role/delete", calls::deleteRole),
-                rpc(AuthGrpc.getRoleGrantPermissionMethod(), "/auth/role/grant", calls::permit),
-                rpc(AuthGrpc.getRoleRevokePermissionMethod(), "/auth/role/revoke", calls::forbid));
+                rpc(AuthGrpc.getRoleGrantPermissionMethod(), "/auth/role/grant", calls::grantPermission),
+                rpc(AuthGrpc.getRoleRevokePermissionMethod(), "/auth/role/revoke", calls::revokePermission));
     }
 
     private Stream<Rpc<?, ?>> kv(KvCalls kv) {
@@ -121,28 +121,28 @@ public final class V3Calls {
                 rpc(KVGrpc.getCompactMethod(), "/kv/compaction", kv::compact));
     }
 
-    private Stream<Rpc<?, ?>> cluster(ClusterCalls cluster, Demand toList) {
+    private Stream<Rpc<?, ?>> cluster(ClusterCalls cluster, RequiredPermission toList) {
         return Stream.of(
                 rpc(
                         ClusterGrpc.getMemberListMethod(),
                         "/cluster/member/list",
-                        only(toList, cluster::list)),
+                        require(toList, cluster::list)),
                 rpc(
                         ClusterGrpc.getMemberAddMethod(),
                         "/cluster/member/add",
-                        guard.governing(cluster::add)),
+                        guard.requireRoot(cluster::add)),
                 rpc(
                         ClusterGrpc.getMemberRemoveMethod(),
                         "/cluster/member/remove",
-                        guard.governing(cluster::remove)),
+                        guard.requireRoot(cluster::remove)),
                 rpc(
                         ClusterGrpc.getMemberUpdateMethod(),
                         "/cluster/member/update",
-                        guard.governing(cluster::update)),
+                        guard.requireRoot(cluster::update)),
                 rpc(
                         ClusterGrpc.getMemberPromoteMethod(),
                         "/cluster/member/promote",
-                        guard.governing(cluster::promote)));
+                        guard.requireRoot(cluster::promote)));
     }
 
     private Stream<Rpc<?, ?>> lease(LeaseCalls lease) {
@@ -152,7 +152,7 @@ public final class V3Calls {
                 rpc(
                         LeaseGrpc.getLeaseTimeToLiveMethod(),
                         "/lease/timetolive",
-                        guard.only(ANY_USER, lease::timeToLive)),
+                        guard.require(ANY_USER, lease::timeToLive)),
                 rpc(LeaseListing.method(), "/lease/leases", lease::leases));
     }
 
@@ -172,53 +172,53 @@ public final class V3Calls {
                 rpc(
                         MaintenanceGrpc.getStatusMethod(),
                         "/maintenance/status",
-                        only(ANY_USER, maintenance::status)),
+                        require(ANY_USER, maintenance::status)),
                 rpc(MaintenanceGrpc.getAlarmMethod(), "/maintenance/alarm", alarm(maintenance)),
                 rpc(
                         MaintenanceGrpc.getDefragmentMethod(),
                         "/maintenance/defragment",
-                        only(ROOT, maintenance::defragment)),
+                        require(ROOT, maintenance::defragment)),
                 rpc(
                         MaintenanceGrpc.getHashMethod(),
                         "/maintenance/hash",
-                        only(ROOT, maintenance::hash)),
+                        require(ROOT, maintenance::hash)),
                 rpc(
                         MaintenanceGrpc.getHashKVMethod(),
                         "/maintenance/hashkv",
-                        only(ROOT, maintenance::hashKv)),
+                        require(ROOT, maintenance::hashKv)),
                 rpc(
                         MaintenanceGrpc.getMoveLeaderMethod(),
                         "/maintenance/transfer-leadership",
-                        only(ROOT, maintenance::moveLeader)));
+                        require(ROOT, maintenance::moveLeader)));
     }
 
     private <Q extends Message, A extends Message> Rpc<Q, A> rpc(
-            MethodDescriptor<Q, A> method, String path, UsersCall<Q, A> call) {
-        var answering = unlessLearner(tellsOfData(path) ? sound.beforeUnary(call) : call);
+            MethodDescriptor<Q, A> method, String path, AuthenticatedCall<Q, A> call) {
+        var handler = unlessLearner(exposesData(path) ? corruptionFilter.wrapUnary(call) : call);
         return new Rpc<>(
                 method,
                 path,
-                (request, headers) -> guard.call(answering, request, headers),
+                (request, headers) -> guard.call(handler, request, headers),
                 new CallCounter());
     }
 
-    private <Q, A> UsersCall<Q, A> only(
-            Demand demand, Function<Q, CompletableFuture<Reply<A>>> call) {
-        return guard.only(demand, (request, _) -> call.apply(request));
+    private <Q, A> AuthenticatedCall<Q, A> require(
+            RequiredPermission required, Function<Q, CompletableFuture<RpcResult<A>>> call) {
+        return guard.require(required, (request, _) -> call.apply(request));
     }
 
-    private UsersCall<AlarmRequest, AlarmResponse> alarm(MaintenanceCalls maintenance) {
-        var listing = only(ANY_USER, maintenance::alarm);
-        var changing = guard.governing(maintenance::alarm);
-        return (request, asker) ->
+    private AuthenticatedCall<AlarmRequest, AlarmResponse> alarm(MaintenanceCalls maintenance) {
+        var listing = require(ANY_USER, maintenance::alarm);
+        var changing = guard.requireRoot(maintenance::alarm);
+        return (request, auth) ->
                 (request.getAction() == AlarmRequest.AlarmAction.GET ? listing : changing)
-                        .answer(request, asker);
+                        .handle(request, auth);
     }
 
     /**
  * The other calls must work on a corrupt member, to diagnose and replace it.
  */
-    private static boolean tellsOfData(String path) {
+    private static boolean exposesData(String path) {
         return !path.startsWith("/cluster/")
                 && !path.equals("/auth/authenticate")
                 && !path.startsWith("/maintenance/");
@@ -227,13 +227,13 @@ public final class V3Calls {
     /**
  * A learner serves only serializable ranges and Status.
  */
-    private <Q extends Message, A extends Message> UsersCall<Q, A> unlessLearner(
-            UsersCall<Q, A> call) {
-        return (request, asker) -> {
-            if (replica.status().role() == Role.LEARNER && !suitsLearner(request)) {
-                return CompletableFuture.completedFuture(Reply.failed(EtcdError.LEARNER_CANNOT));
+    private <Q extends Message, A extends Message> AuthenticatedCall<Q, A> unlessLearner(
+            AuthenticatedCall<Q, A> call) {
+        return (request, auth) -> {
+            if (replica.status().role() == RaftRole.LEARNER && !suitsLearner(request)) {
+                return CompletableFuture.completedFuture(RpcResult.failed(EtcdError.LEARNER_CANNOT));
             }
-            return call.answer(request, asker);
+            return call.handle(request, auth);
         };
     }
 

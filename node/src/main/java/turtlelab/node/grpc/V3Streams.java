@@ -8,51 +8,51 @@ import io.etcd.jetcd.api.WatchRequest;
 import io.etcd.jetcd.api.lock.LockGrpc;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.grpc.auth.Guard;
-import turtlelab.node.grpc.lease.KeepAlives;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.lease.KeepAliveServer;
 import turtlelab.node.grpc.lock.ElectionCalls;
 import turtlelab.node.grpc.lock.LockCalls;
 import turtlelab.node.grpc.maintenance.SnapshotStream;
-import turtlelab.node.grpc.stream.Conversation;
-import turtlelab.node.grpc.stream.LeaderRequired;
-import turtlelab.node.grpc.stream.SoundData;
+import turtlelab.node.grpc.stream.StreamListener;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
+import turtlelab.node.grpc.stream.CorruptionFilter;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.grpc.watch.WatchCalls;
 import turtlelab.node.grpc.watch.WatchReply;
 import turtlelab.node.lease.Lessor;
-import turtlelab.node.lease.queue.Queues;
+import turtlelab.node.lease.queue.LockQueues;
 import turtlelab.node.replica.Replica;
-import turtlelab.node.state.auth.Demand;
-import turtlelab.node.watch.Watches;
+import turtlelab.node.state.auth.RequiredPermission;
+import turtlelab.node.watch.WatchHub;
 
 /**
  * A table of the v3 API's streaming calls, wrapped in their common filters.
  */
 public final class V3Streams {
-    private final Guard guard;
+    private final AuthGuard guard;
     private final Replica replica;
     private final Lessor lessor;
-    private final Queues queues;
-    private final LeaderRequired leader;
-    private final SoundData sound;
+    private final LockQueues queues;
+    private final RequireLeaderFilter leader;
+    private final CorruptionFilter corruptionFilter;
 
     /**
  * Creates the table. The owner of the filters must tick them.
  */
     public V3Streams(
-            Guard guard, Lessor lessor, Queues queues, LeaderRequired leader, SoundData sound) {
+            AuthGuard guard, Lessor lessor, LockQueues queues, RequireLeaderFilter leader, CorruptionFilter corruptionFilter) {
         this.guard = guard;
         this.replica = guard.replica();
         this.lessor = lessor;
         this.queues = queues;
         this.leader = leader;
-        this.sound = sound;
+        this.corruptionFilter = corruptionFilter;
     }
 
     /** All streaming calls. */
-    public List<StreamingRpc<?, ?>> of(Watches watches, RequestLimits limits) {
+    public List<StreamingRpc<?, ?>> of(WatchHub watchHub, RequestLimits limits) {
         var snapshot = SnapshotStream.server(replica);
         var elections = new ElectionCalls(guard, queues);
         return List.of(
@@ -60,27 +60,27 @@ public final class V3Streams {
                 StreamingRpc.of(
                         LeaseGrpc.getLeaseKeepAliveMethod(),
                         "/lease/keepalive",
-                        guarded(new KeepAlives(guard, lessor))),
+                        guarded(new KeepAliveServer(guard, lessor))),
                 rpc(LockGrpc.getLockMethod(), "/lock/lock", new LockCalls(guard, queues).lock()),
                 rpc(ElectionGrpc.getCampaignMethod(), "/election/campaign", elections.campaign()),
                 rpc(
                         ElectionGrpc.getObserveMethod(),
                         "/election/observe",
-                        guard.whileOpen(elections.observe())),
-                watch(new WatchCalls(guard, watches, limits.maxRequestBytes())),
+                        guard.failOnAuthEnable(elections.observe())),
+                watch(new WatchCalls(guard, watchHub, limits.maxRequestBytes())),
                 // Learners serve it too, and it needs no leader.
                 StreamingRpc.of(
                         MaintenanceGrpc.getSnapshotMethod(),
                         "/maintenance/snapshot",
-                        sound.before(guard.whileOpen(guard.before(Demand.Rank.ROOT, snapshot)))));
+                        corruptionFilter.wrap(guard.failOnAuthEnable(guard.wrap(RequiredPermission.Level.ROOT, snapshot)))));
     }
 
     private StreamingRpc<WatchRequest, WatchReply> watch(WatchCalls calls) {
         return new StreamingRpc<>(
                 WatchCalls.method(),
                 "/watch",
-                guarded(sound.before(guard.whileOpen(calls::open))),
-                WatchReply::readable,
+                guarded(corruptionFilter.wrap(guard.failOnAuthEnable(calls::open))),
+                WatchReply::toMessage,
                 new CallCounter());
     }
 
@@ -89,20 +89,20 @@ public final class V3Streams {
  */
     <Q extends Message, A extends Message> StreamingRpc<Q, A> rpc(
             MethodDescriptor<Q, A> method, String path, StreamServer<Q, A> server) {
-        return StreamingRpc.of(method, path, guarded(sound.before(server)));
+        return StreamingRpc.of(method, path, guarded(corruptionFilter.wrap(server)));
     }
 
     /**
  * A learner serves no streams. Each server checks permissions per request.
  */
     private <Q, A> StreamServer<Q, A> guarded(StreamServer<Q, A> server) {
-        var led = leader.before(guard.before(Demand.Rank.ANYBODY, server));
-        return (caller, headers) -> {
-            if (replica.status().role() == Role.LEARNER) {
-                caller.fail(EtcdError.LEARNER_CANNOT);
-                return Conversation.over();
+        var filtered = leader.wrap(guard.wrap(RequiredPermission.Level.ANYBODY, server));
+        return (sink, headers) -> {
+            if (replica.status().role() == RaftRole.LEARNER) {
+                sink.fail(EtcdError.LEARNER_CANNOT);
+                return StreamListener.noop();
             }
-            return led.open(caller, headers);
+            return filtered.open(sink, headers);
         };
     }
 }

@@ -4,7 +4,7 @@ import io.javalin.http.Context;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.front.http.ClientLine;
+import turtlelab.node.front.http.ClientConnection;
 
 /**
  * The HTTP access rules: allowed CORS origins ({@code --cors}) and allowed Host headers ({@code --host-whitelist}), which prevent DNS rebinding. {@code *} allows all.
@@ -42,8 +42,8 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
  */
     boolean admit(Context request) {
         var host = withoutPort(request.header("Host"));
-        if (!knows(request.header("Host"), ClientLine.of(request.req()))) {
-            GoText.error(
+        if (!allowsHost(request.header("Host"), ClientConnection.of(request.req()))) {
+            GoHttpErrors.error(
                     request,
                     MISDIRECTED,
                     "host \"%s\" is not allowed: start this node with --host-whitelist=%s (the list guards"
@@ -53,9 +53,9 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
         }
         var origin = request.header("Origin");
         if (origins.contains(ALL)) {
-            greet(request::header, ALL);
+            addCorsHeaders(request::header, ALL);
         } else if (origin != null && origins.contains(origin)) {
-            greet(request::header, origin);
+            addCorsHeaders(request::header, origin);
         }
         return true;
     }
@@ -63,14 +63,14 @@ public record AccessRules(Set<String> origins, Set<String> hosts, boolean gatewa
     /**
  * Any host is allowed under TLS, where the certificate verifies the name.
  */
-    boolean knows(@Nullable String host, ClientLine line) {
-        return hosts.contains(ALL) || hosts.contains(withoutPort(host)) || line.isSecure();
+    boolean allowsHost(@Nullable String host, ClientConnection connection) {
+        return hosts.contains(ALL) || hosts.contains(withoutPort(host)) || connection.isSecure();
     }
 
     /**
  * Adds the CORS headers that allow this origin.
  */
-    public static void greet(BiConsumer<String, String> header, String origin) {
+    public static void addCorsHeaders(BiConsumer<String, String> header, String origin) {
         header.accept("Access-Control-Allow-Headers", "accept, content-type, authorization");
         header.accept("Access-Control-Allow-Methods", "POST, GET, OPTIONS, PUT, DELETE");
         header.accept("Access-Control-Allow-Origin", origin);

@@ -2,24 +2,24 @@ package turtlelab.node.http;
 
 import io.javalin.http.Context;
 import java.util.concurrent.ExecutionException;
-import turtlelab.node.front.room.RequestRoom;
+import turtlelab.node.front.room.RequestBudget;
 
 /**
  * A filter that charges HTTP/1 bodies to the shared request budget before they are read. Small requests never wait; large ones queue for memory.
  */
 final class BodyBudget {
     /** No route reads more of a body, whatever the client declares. */
-    static final int LONGEST_BODY = 10 << 20;
+    static final int MAX_BODY_BYTES = 10 << 20;
 
     /** Reading and parsing copies a body. */
     private static final int COPIES = 2;
 
     private static final String CHARGED = BodyBudget.class.getName();
 
-    private final RequestRoom room;
+    private final RequestBudget budget;
 
-    BodyBudget(RequestRoom room) {
-        this.room = room;
+    BodyBudget(RequestBudget budget) {
+        this.budget = budget;
     }
 
     /**
@@ -29,7 +29,7 @@ final class BodyBudget {
     boolean admit(Context request) throws InterruptedException {
         long declared = request.req().getContentLengthLong();
         boolean chunked = request.header("Transfer-Encoding") != null;
-        long charge = COPIES * (chunked ? LONGEST_BODY : Math.max(declared, 0));
+        long charge = COPIES * (chunked ? MAX_BODY_BYTES : Math.max(declared, 0));
         if (charge == 0) {
             return true;
         }
@@ -41,11 +41,11 @@ final class BodyBudget {
     }
 
     private boolean isAdmitted(long charge) throws InterruptedException {
-        if (RequestRoom.isSmall(charge)) {
-            return room.take(charge);
+        if (RequestBudget.isSmall(charge)) {
+            return budget.tryAcquire(charge);
         }
         try {
-            return room.await(charge).get();
+            return budget.acquire(charge).get();
         } catch (ExecutionException e) {
             throw new IllegalStateException("waiting for request memory failed unexpectedly", e);
         }
@@ -56,7 +56,7 @@ final class BodyBudget {
         Long charge = request.attribute(CHARGED);
         if (charge != null) {
             request.attribute(CHARGED, null);
-            room.giveBack(charge);
+            budget.release(charge);
         }
     }
 }

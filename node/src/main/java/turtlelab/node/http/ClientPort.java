@@ -10,32 +10,32 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import turtlelab.node.base.Closer;
-import turtlelab.node.base.Time;
-import turtlelab.node.front.Addresses;
-import turtlelab.node.front.Door;
-import turtlelab.node.front.Matcher;
-import turtlelab.node.front.Port;
-import turtlelab.node.front.PortFront;
-import turtlelab.node.grpc.PingRules;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.front.ListenAddresses;
+import turtlelab.node.front.ProtocolRoute;
+import turtlelab.node.front.ProtocolMatcher;
+import turtlelab.node.front.PortConfig;
+import turtlelab.node.front.ConnectionMux;
+import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.V3Calls;
 import turtlelab.node.grpc.V3Streams;
-import turtlelab.node.grpc.arrival.Admission;
+import turtlelab.node.grpc.arrival.AdmissionConfig;
 import turtlelab.node.grpc.auth.AccountCalls;
-import turtlelab.node.grpc.auth.Guard;
+import turtlelab.node.grpc.auth.AuthGuard;
 import turtlelab.node.grpc.server.RpcServer;
-import turtlelab.node.grpc.stream.LeaderRequired;
-import turtlelab.node.grpc.stream.SoundData;
-import turtlelab.node.http.health.Health;
-import turtlelab.node.lease.queue.Queues;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
+import turtlelab.node.grpc.stream.CorruptionFilter;
+import turtlelab.node.http.health.HealthEndpoint;
+import turtlelab.node.lease.queue.LockQueues;
+import turtlelab.node.state.auth.RequiredPermission;
 
 /** The port that clients use: gRPC, JSON gateway, v2 and the rest of HTTP on the same sockets. */
 public final class ClientPort implements AutoCloseable {
     private static final int WORKERS = 2;
-    private static final int MOST_WAITING_PASSWORDS = 256;
-    private static final int MOST_WAITING_READS = 10_000;
+    private static final int MAX_WAITING_PASSWORDS = 256;
+    private static final int MAX_WAITING_READS = 10_000;
 
     /** As in etcd 3.4. A longer election timeout declares a slower cluster and replaces it. */
     private static final Duration MIN_HEALTH_TIMEOUT = Duration.ofSeconds(1);
@@ -58,10 +58,10 @@ public final class ClientPort implements AutoCloseable {
  * @param access the rules for HTTP; they do not apply to gRPC
  */
     public record Settings(
-            Addresses addresses,
-            Addresses metrics,
+            ListenAddresses addresses,
+            ListenAddresses metrics,
             RequestLimits limits,
-            PingRules pings,
+            KeepalivePolicy keepalive,
             String version,
             Duration electionTimeout,
             AccessRules access) {
@@ -75,10 +75,10 @@ public final class ClientPort implements AutoCloseable {
                 String version,
                 Duration electionTimeout) {
             this(
-                    new Addresses(addresses),
-                    new Addresses(List.of()),
+                    new ListenAddresses(addresses),
+                    new ListenAddresses(List.of()),
                     limits,
-                    PingRules.STANDARD,
+                    KeepalivePolicy.STANDARD,
                     version,
                     electionTimeout,
                     AccessRules.OPEN);
@@ -87,42 +87,42 @@ public final class ClientPort implements AutoCloseable {
 
     /**
  * Binds all addresses and starts serving.
- * @param more additional routes, such as v2
+ * @param module additional routes, such as v2
  * @throws java.net.BindException with etcd's message, if an address cannot be bound
  */
-    public static ClientPort open(Settings settings, Served served, Addition more, Time time)
+    public static ClientPort open(Settings settings, ClientServices services, RouteModule module, TimeSource time)
             throws Exception {
         var limits = settings.limits();
         try (var opening = new Closer()) {
 
-            var leader = new LeaderRequired(served.replica());
-            var sound = new SoundData(served.replica().upkeep().soundness());
-            var api = api(served, settings, leader, sound, opening);
-            var admission = Admission.of(limits, served.fatal());
+            var leader = new RequireLeaderFilter(services.replica());
+            var corruption = new CorruptionFilter(services.replica().maintenance().corruptionGate());
+            var api = api(services, settings, leader, corruption, opening);
+            var admission = AdmissionConfig.of(limits, services.fatal());
             var rpc =
                     opening.add(
-                            RpcServer.start(api, served.replica(), admission, settings.pings()));
+                            RpcServer.start(api, services.replica(), admission, settings.keepalive()));
             rpc.repeat(settings.electionTimeout(), leader::tick);
-            rpc.repeat(settings.electionTimeout(), sound::tick);
+            rpc.repeat(settings.electionTimeout(), corruption::tick);
             var healthTimeout =
                     Collections.max(List.of(MIN_HEALTH_TIMEOUT, settings.electionTimeout()));
-            var health = new Health(served.replica(), healthTimeout, time);
-            var http = new HttpApi(served, health, api, rpc, settings);
-            var front =
+            var health = new HealthEndpoint(services.replica(), healthTimeout, time);
+            var http = new HttpApi(services, health, api, rpc, settings);
+            var mux =
                     opening.add(
-                            PortFront.open(
-                                    new Port("client", settings.addresses(), time),
-                                    List.of(new Door(Matcher.HTTP2, rpc.receiver())),
-                                    config -> http.addTo(config, more)));
+                            ConnectionMux.open(
+                                    new PortConfig("client", settings.addresses(), time),
+                                    List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
+                                    config -> http.addTo(config, module)));
 
             if (!settings.metrics().all().isEmpty()) {
                 opening.add(
-                        PortFront.open(
-                                new Port("metrics", settings.metrics(), time),
+                        ConnectionMux.open(
+                                new PortConfig("metrics", settings.metrics(), time),
                                 List.of(),
-                                config -> http.addFigures(config.routes)));
+                                config -> http.addMetrics(config.routes)));
             }
-            return new ClientPort(front.addresses(), api, opening.keep());
+            return new ClientPort(mux.addresses(), api, opening.keep());
         }
     }
 
@@ -132,36 +132,36 @@ public final class ClientPort implements AutoCloseable {
     }
 
     private static V3Api api(
-            Served served,
+            ClientServices services,
             Settings settings,
-            LeaderRequired leader,
-            SoundData sound,
+            RequireLeaderFilter leader,
+            CorruptionFilter corruption,
             Closer opening) {
         var limits = settings.limits();
         // Patroni lists members before it logs in; allow that if client certificates are required.
         var toList =
-                settings.addresses().admitStrangers() ? Demand.Rank.ANY_USER : Demand.Rank.ANYBODY;
-        var guard = new Guard(served.replica(), served.logins().tokens());
-        var reads = workers("read-", MOST_WAITING_READS, opening);
-        var hashing = workers("password-", MOST_WAITING_PASSWORDS, opening);
-        var queues = opening.add(Queues.start(served.replica(), served.lessor()));
+                settings.addresses().allowAnonymous() ? RequiredPermission.Level.ANY_USER : RequiredPermission.Level.ANYBODY;
+        var guard = new AuthGuard(services.replica(), services.authenticator().tokens());
+        var reads = workers("read-", MAX_WAITING_READS, opening);
+        var hashing = workers("password-", MAX_WAITING_PASSWORDS, opening);
+        var queues = opening.add(LockQueues.start(services.replica(), services.lessor()));
         var calls =
                 new ArrayList<>(
                         V3Calls.of(
                                 guard,
-                                served.members(),
-                                served.lessor(),
+                                services.members(),
+                                services.lessor(),
                                 queues,
                                 limits,
                                 reads,
                                 toList));
         calls.addAll(
                 V3Calls.ofAccounts(
-                        guard, new AccountCalls(guard, served.logins().passwords(), hashing)));
+                        guard, new AccountCalls(guard, services.authenticator().passwordHasher(), hashing)));
         return new V3Api(
                 calls,
-                new V3Streams(guard, served.lessor(), queues, leader, sound)
-                        .of(served.watches(), limits));
+                new V3Streams(guard, services.lessor(), queues, leader, corruption)
+                        .of(services.watchHub(), limits));
     }
 
     /**
@@ -171,14 +171,14 @@ public final class ClientPort implements AutoCloseable {
         return addresses;
     }
 
-    private static Executor workers(String name, int mostWaiting, Closer opening) {
+    private static Executor workers(String name, int maxWaiting, Closer opening) {
         var workers =
                 new ThreadPoolExecutor(
                         WORKERS,
                         WORKERS,
                         0,
                         TimeUnit.SECONDS,
-                        new ArrayBlockingQueue<>(mostWaiting),
+                        new ArrayBlockingQueue<>(maxWaiting),
                         Thread.ofPlatform().daemon().name(name, 0).factory());
         opening.add(
                 () -> {

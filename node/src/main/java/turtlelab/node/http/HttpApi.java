@@ -14,13 +14,13 @@ import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.front.http.ClientLine;
+import turtlelab.node.front.http.ClientConnection;
 import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.grpc.EtcdError;
 import turtlelab.node.grpc.V3Api;
 import turtlelab.node.grpc.server.RpcServer;
-import turtlelab.node.http.gateway.Gateway;
-import turtlelab.node.http.health.Health;
+import turtlelab.node.http.gateway.JsonGateway;
+import turtlelab.node.http.health.HealthEndpoint;
 import turtlelab.node.replica.ReplicaSettings;
 
 /**
@@ -42,12 +42,12 @@ final class HttpApi {
     private static final Duration GATEWAY_MARGIN = Duration.ofSeconds(5);
 
     private final AccessRules access;
-    private final Served served;
+    private final ClientServices services;
     private final String version;
-    private final Gateway gateway;
-    private final Health health;
-    private final Checks checks;
-    private final Metrics metrics;
+    private final JsonGateway gateway;
+    private final HealthEndpoint health;
+    private final ProbeEndpoints probes;
+    private final MetricsHandler metrics;
     private final BodyBudget bodies;
 
     /**
@@ -55,60 +55,60 @@ final class HttpApi {
      *
      * @param rpc serves the same calls over gRPC
      */
-    HttpApi(Served served, Health health, V3Api api, RpcServer rpc, ClientPort.Settings settings) {
+    HttpApi(ClientServices services, HealthEndpoint health, V3Api api, RpcServer rpc, ClientPort.Settings settings) {
         var limits = settings.limits();
         var requestTimeout = ReplicaSettings.requestTimeout(settings.electionTimeout());
         this.access = settings.access();
-        this.served = served;
+        this.services = services;
         this.version = settings.version();
-        this.gateway = new Gateway(api, limits, requestTimeout.plus(GATEWAY_MARGIN), METHODS);
+        this.gateway = new JsonGateway(api, limits, requestTimeout.plus(GATEWAY_MARGIN), METHODS);
         this.health = health;
         this.bodies = new BodyBudget(rpc.requests());
-        this.checks = new Checks(served.replica(), requestTimeout);
-        this.metrics = new Metrics(served, api, rpc.traffic());
-        health.addTo(metrics.page());
+        this.probes = new ProbeEndpoints(services.replica(), requestTimeout);
+        this.metrics = new MetricsHandler(services, api, rpc.traffic());
+        health.addTo(metrics.endpoint());
     }
 
     /**
  * Adds all routes. The module's come first, because they are requested most often.
  */
-    void addTo(JavalinConfig config, Addition others) {
-        config.routes.before(this::greet);
-        others.register(config.routes);
+    void addTo(JavalinConfig config, RouteModule module) {
+        config.routes.before(this::preprocess);
+        module.register(config.routes);
         addTo(config.routes);
         if (access.gateway()) {
             gateway.addTo(config.routes);
             gateway.addTo(config.jetty);
         }
-        config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeRules(access)));
+        config.jetty.modifyServletContextHandler(it -> it.insertHandler(new UpgradeHostFilter(access)));
         // The last filter, so that requests rejected earlier are not charged.
         config.routes.before(this::admit);
         config.routes.after(bodies::release);
     }
 
     private void addTo(RoutesConfig routes) {
-        addFigures(routes);
-        checks.addTo(routes);
-        getOnly(routes, "/version", this::tellVersion);
-        getOnly(routes, "/debug/vars", new Vars(served.replica())::serve);
+        addMetrics(routes);
+        probes.addTo(routes);
+        getOnly(routes, "/version", this::serveVersion);
+        getOnly(routes, "/debug/vars", new DebugVars(services.replica())::serve);
     }
 
     /**
  * Adds the routes that a metrics URL serves.
  */
-    void addFigures(RoutesConfig routes) {
+    void addMetrics(RoutesConfig routes) {
         getOnly(routes, "/health", health::serve);
         METHODS.forEach(method -> routes.addHttpHandler(method, "/metrics", metrics::serve));
         routes.exception(NotFoundResponse.class, (_, request) -> notFound(request));
         routes.exception(IOException.class, HttpApi::unreadable);
-        routes.exception(Exception.class, HttpApi::confess);
+        routes.exception(Exception.class, HttpApi::internalError);
     }
 
     /** A gRPC call arrives here when a reverse proxy has negotiated HTTP/1.1. */
     private static void notFound(Context request) {
         var type = request.contentType();
         if (type == null || !type.matches("application/grpc([+;].*)?")) {
-            GoText.notFound(request);
+            GoHttpErrors.notFound(request);
             return;
         }
         request.status(200)
@@ -121,15 +121,15 @@ final class HttpApi {
     }
 
     private void admit(Context request) throws InterruptedException {
-        if (mistakesItsName(request)) {
-            GoText.error(
+        if (hasIgnoredCommonName(request)) {
+            GoHttpErrors.error(
                     request,
                     400,
                     "CommonName of client sending a request against gateway will be ignored and"
                             + " not used as expected");
             request.skipRemainingHandlers();
         } else if (!gateway.isStream(request.path()) && !bodies.admit(request)) {
-            GoText.error(request, 429, EtcdError.TOO_MANY_REQUESTS.text());
+            GoHttpErrors.error(request, 429, EtcdError.TOO_MANY_REQUESTS.text());
             request.skipRemainingHandlers();
         }
     }
@@ -137,10 +137,10 @@ final class HttpApi {
     /**
  * Whether the client certificate names a user, although the gateway accepts only tokens.
  */
-    private boolean mistakesItsName(Context request) {
-        return served.replica().state().accounts().enabled()
+    private boolean hasIgnoredCommonName(Context request) {
+        return services.replica().state().accounts().enabled()
                 && request.path().startsWith("/v3")
-                && ClientLine.of(request.req()).user().isPresent();
+                && ClientConnection.of(request.req()).user().isPresent();
     }
 
     static void getOnly(RoutesConfig routes, String path, Handler handler) {
@@ -152,13 +152,13 @@ final class HttpApi {
                                 routes.addHttpHandler(
                                         method,
                                         path,
-                                        request -> GoText.methodNotAllowed(request, "GET")));
+                                        request -> GoHttpErrors.methodNotAllowed(request, "GET")));
     }
 
     /**
  * Runs before every route: adds CORS headers, handles preflights and redirects unclean paths.
  */
-    private void greet(Context request) {
+    private void preprocess(Context request) {
         request.res().setContentType(null); // Javalin's default would appear on empty responses.
         if (!access.admit(request)) {
             request.skipRemainingHandlers();
@@ -197,8 +197,8 @@ final class HttpApi {
         }
     }
 
-    private void tellVersion(Context request) {
-        var cluster = served.replica().state().clusterVersion();
+    private void serveVersion(Context request) {
+        var cluster = services.replica().state().clusterVersion();
         request.contentType("application/json")
                 .result(
                         "{\"etcdserver\":\"%s\",\"etcdcluster\":\"%s\",\"turtled\":\"%s\"}"
@@ -208,13 +208,13 @@ final class HttpApi {
     /**
  * Responds with 400 to a truncated or malformed body.
  */
-    private static void unreadable(IOException why, Context request) {
-        LOG.debug("{} {} could not be read", request.method(), request.path(), why);
-        GoText.error(request, 400, "the body of the request could not be read");
+    private static void unreadable(IOException cause, Context request) {
+        LOG.debug("{} {} could not be read", request.method(), request.path(), cause);
+        GoHttpErrors.error(request, 400, "the body of the request could not be read");
     }
 
-    private static void confess(Exception bug, Context request) {
+    private static void internalError(Exception bug, Context request) {
         LOG.error("{} {} failed with an internal error", request.method(), request.path(), bug);
-        GoText.error(request, 500, "Internal Server Error");
+        GoHttpErrors.error(request, 500, "Internal Server Error");
     }
 }

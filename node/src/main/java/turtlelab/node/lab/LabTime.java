@@ -1,31 +1,31 @@
 package turtlelab.node.lab;
 
 import java.time.Instant;
-import turtlelab.join.hardship.Hardship;
+import turtlelab.join.hardship.NodeFaults;
 import turtlelab.join.motion.LabClock;
-import turtlelab.join.motion.Pace;
-import turtlelab.node.base.Time;
+import turtlelab.join.motion.ClockSpeed;
+import turtlelab.node.base.TimeSource;
 
 /**
  * The clocks of a node whose lab can slow cluster time. Clock faults affect all of them.
  */
-final class LabTime implements Time {
+final class LabTime implements TimeSource {
 
     private final LabClock lab;
-    private final SpoiltTime machine;
-    private final SpoiltTime cluster;
+    private final FaultyTime machine;
+    private final FaultyTime cluster;
 
-    LabTime(SpoiltTime machine, LabClock lab) {
+    LabTime(FaultyTime machine, LabClock lab) {
         this.lab = lab;
         this.machine = machine;
-        this.cluster = new SpoiltTime(new Slowed());
+        this.cluster = new FaultyTime(new SlowedTime());
     }
 
     /**
  * Sets the drift of cluster time only. The owner sets the machine clock, and so the wall clock.
  */
     void drift(double pace) {
-        cluster.set(new Hardship(false, false, 0, 0, pace));
+        cluster.set(new NodeFaults(false, false, 0, 0, pace));
     }
 
     @Override
@@ -39,16 +39,16 @@ final class LabTime implements Time {
     }
 
     @Override
-    public Time ofCluster() {
+    public TimeSource ofCluster() {
         return cluster;
     }
 
     @Override
     public boolean isSlowed() {
-        return lab.pace() != Pace.FULL;
+        return lab.speed() != ClockSpeed.FULL;
     }
 
-    private final class Slowed implements Time {
+    private final class SlowedTime implements TimeSource {
         @Override
         public long nanos() {
             return lab.nanos();

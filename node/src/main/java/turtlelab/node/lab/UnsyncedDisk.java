@@ -7,21 +7,21 @@ import turtlelab.node.storage.files.StateFolder;
 /**
  * A disk layer that skips every sync ({@code --unsafe-no-fsync}).
  */
-public final class UnsyncedDisk implements Passage {
-    private final Disk below;
+public final class UnsyncedDisk implements IoInterceptor {
+    private final DiskLayer delegate;
 
-    public UnsyncedDisk(Disk below) {
-        this.below = below;
+    public UnsyncedDisk(DiskLayer delegate) {
+        this.delegate = delegate;
     }
 
     @Override
     public LogDirectory forLog(LogDirectory real) {
-        return Passage.super.forLog(below.forLog(real));
+        return IoInterceptor.super.forLog(delegate.forLog(real));
     }
 
     @Override
     public StateFolder forState(StateFolder real) {
-        return Passage.super.forState(below.forState(real));
+        return IoInterceptor.super.forState(delegate.forState(real));
     }
 
     @Override

@@ -14,15 +14,15 @@ import java.util.random.RandomGenerator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.auth.Asker;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.auth.AuthInfo;
 
 /**
  * The lease service of one member. Grants and revocations go through the log. Only the leader knows the remaining TTLs, so other members forward those requests. A keepalive writes no log entry: it moves a deadline in the leader's memory. <p>Nothing here blocks. Ten times a second, thread {@code leases} expires leases and retries requests that wait for a leader.
@@ -34,20 +34,20 @@ public final class Lessor implements AutoCloseable {
     /**
  * This many IDs fit the 16 KiB that a leader accepts without its HTTP server.
  */
-    private static final int KEEPALIVES_PER_ROUND = 960;
+    private static final int KEEPALIVES_PER_BATCH = 960;
 
     /**
  * A random ID can collide with one that a client chose, but not this many times.
  */
-    private static final int MOST_DRAWS = 10;
+    private static final int MAX_ID_ATTEMPTS = 10;
 
     private final Replica replica;
-    private final LeaderLine line;
-    private final Surroundings surroundings;
-    private final Object drawing = new Object();
-    private final LeaderDesk desk;
-    private final Rounds<Long> keepAlives;
-    private final Rounds<LeaseQuestion> questions;
+    private final LeaseForwarder forwarder;
+    private final Options options;
+    private final Object randomLock = new Object();
+    private final PrimaryLessor primary;
+    private final LeaseBatcher<Long> keepAlives;
+    private final LeaseBatcher<TimeToLiveRequest> ttlRequests;
     private final Queue<ForwardedCall> forwarded = new ConcurrentLinkedQueue<>();
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
@@ -56,10 +56,10 @@ public final class Lessor implements AutoCloseable {
     /**
  * The dependencies other than the replica.
  * @param electionTimeout the cluster's; the minimum TTL is 1.5 times as long
- * @param patience how long a request may wait for a leader
+ * @param timeout how long a request may wait for a leader
  */
-    public record Surroundings(
-            Time time, RandomGenerator chance, Duration electionTimeout, Duration patience) {
+    public record Options(
+            TimeSource time, RandomGenerator random, Duration electionTimeout, Duration timeout) {
         /** The shortest TTL in whole seconds: a lease must outlive an election. */
         long minTtlSeconds() {
             return Math.ceilDiv(electionTimeout.multipliedBy(3).toMillis(), 2 * 1000);
@@ -72,25 +72,25 @@ public final class Lessor implements AutoCloseable {
     public record Grant(long id, long ttlSeconds, Outcome outcome) {}
 
     private record ForwardedCall(
-            MemberId leader, CompletableFuture<Optional<List<LeaseAnswer>>> answer) {}
+            MemberId leader, CompletableFuture<Optional<List<LeaseResult>>> result) {}
 
     /**
  * Creates a lessor that is not started yet.
  */
-    public Lessor(Replica replica, LeaderLine line, Surroundings surroundings) {
+    public Lessor(Replica replica, LeaseForwarder forwarder, Options options) {
         this.replica = replica;
-        this.line = line;
-        this.surroundings = surroundings;
-        var time = surroundings.time();
-        this.desk = new LeaderDesk(replica, time);
-        var patience = surroundings.patience().toNanos();
+        this.forwarder = forwarder;
+        this.options = options;
+        var time = options.time();
+        this.primary = new PrimaryLessor(replica, time);
+        var timeout = options.timeout().toNanos();
         this.keepAlives =
-                new Rounds<>(
-                        new Rounds.Limits(KEEPALIVES_PER_ROUND, patience),
+                new LeaseBatcher<>(
+                        new LeaseBatcher.Limits(KEEPALIVES_PER_BATCH, timeout),
                         time,
                         this::keepAliveAtLeader);
-        this.questions =
-                new Rounds<>(new Rounds.Limits(1, patience), time, this::timeToLiveAtLeader);
+        this.ttlRequests =
+                new LeaseBatcher<>(new LeaseBatcher.Limits(1, timeout), time, this::timeToLiveAtLeader);
     }
 
     /**
@@ -106,7 +106,7 @@ public final class Lessor implements AutoCloseable {
  * Handles a role change. Engine thread.
  */
     public void roleChanged(RoleChange change) {
-        desk.roleChanged(change);
+        primary.roleChanged(change);
     }
 
     /**
@@ -115,104 +115,104 @@ public final class Lessor implements AutoCloseable {
      * @param id 0 for a new one, which is positive
      * @param ttlSeconds raised to the shortest TTL when it is less
      */
-    public CompletableFuture<Grant> grant(long id, long ttlSeconds, Asker asker) {
-        var ttl = Math.max(ttlSeconds, surroundings.minTtlSeconds());
-        return id == 0 ? grantNew(ttl, MOST_DRAWS, asker) : grantAs(id, ttl, asker);
+    public CompletableFuture<Grant> grant(long id, long ttlSeconds, AuthInfo auth) {
+        var ttl = Math.max(ttlSeconds, options.minTtlSeconds());
+        return id == 0 ? grantNew(ttl, MAX_ID_ATTEMPTS, auth) : grantAs(id, ttl, auth);
     }
 
-    private CompletableFuture<Grant> grantNew(long ttl, int draws, Asker asker) {
-        return grantAs(draw(), ttl, asker)
+    private CompletableFuture<Grant> grantNew(long ttl, int attempts, AuthInfo auth) {
+        return grantAs(randomId(), ttl, auth)
                 .thenCompose(
                         grant ->
-                                draws > 1 && isTaken(grant.outcome())
-                                        ? grantNew(ttl, draws - 1, asker)
+                                attempts > 1 && isTaken(grant.outcome())
+                                        ? grantNew(ttl, attempts - 1, auth)
                                         : CompletableFuture.completedFuture(grant));
     }
 
-    private CompletableFuture<Grant> grantAs(long id, long ttl, Asker asker) {
-        return replica.execute(Command.sentBy(asker, new Command.GrantLease(id, ttl)))
+    private CompletableFuture<Grant> grantAs(long id, long ttl, AuthInfo auth) {
+        return replica.execute(Command.sentBy(auth, new Command.GrantLease(id, ttl)))
                 .thenApply(outcome -> new Grant(id, ttl, outcome));
     }
 
     /**
  * Random generators are not thread-safe: two threads could get the same ID.
  */
-    private long draw() {
-        synchronized (drawing) {
-            return surroundings.chance().nextLong(1, Long.MAX_VALUE);
+    private long randomId() {
+        synchronized (randomLock) {
+            return options.random().nextLong(1, Long.MAX_VALUE);
         }
     }
 
     private static boolean isTaken(Outcome outcome) {
-        return outcome instanceof Outcome.Applied(Result.Refused(var why), _, _)
+        return outcome instanceof Outcome.Applied(ApplyResult.Refused(var why), _, _)
                 && why == Rejection.LEASE_EXISTS;
     }
 
     /**
  * Revokes a lease and deletes its keys.
  */
-    public CompletableFuture<Outcome> revoke(long id, Asker asker) {
-        return replica.execute(Command.sentBy(asker, new Command.RevokeLease(id)));
+    public CompletableFuture<Outcome> revoke(long id, AuthInfo auth) {
+        return replica.execute(Command.sentBy(auth, new Command.RevokeLease(id)));
     }
 
     /**
  * Resets a lease to its full TTL, on the leader.
  */
-    public CompletableFuture<LeaseAnswer> keepAlive(long id) {
-        return desk.keepAliveAtOnce(id)
+    public CompletableFuture<LeaseResult> keepAlive(long id) {
+        return primary.tryKeepAlive(id)
                 .map(CompletableFuture::completedFuture)
-                .orElseGet(() -> keepAlives.ask(id));
+                .orElseGet(() -> keepAlives.submit(id));
     }
 
     /**
  * Gets the remaining TTL of a lease from the leader.
  */
-    public CompletableFuture<LeaseAnswer> timeToLive(long id, boolean keys) {
-        return questions.ask(new LeaseQuestion(id, keys));
+    public CompletableFuture<LeaseResult> timeToLive(long id, boolean keys) {
+        return ttlRequests.submit(new TimeToLiveRequest(id, keys));
     }
 
     /**
  * The leases known to this member, sorted by its estimate of their remaining time.
  */
     public List<Long> list() {
-        record Left(long id, Duration time) {}
+        record Remaining(long id, Duration time) {}
         return replica.state().leases().grantedFrom(0).stream()
-                .map(lease -> new Left(lease.id(), desk.left(lease)))
-                .sorted(Comparator.comparing(Left::time))
-                .map(Left::id)
+                .map(lease -> new Remaining(lease.id(), primary.remaining(lease)))
+                .sorted(Comparator.comparing(Remaining::time))
+                .map(Remaining::id)
                 .toList();
     }
 
     /** Keeps leases alive on behalf of another member; empty when this one does not lead. */
-    public CompletableFuture<Optional<List<LeaseAnswer>>> keepAliveAsLeader(List<Long> ids) {
-        return desk.keepAlive(ids);
+    public CompletableFuture<Optional<List<LeaseResult>>> keepAliveAsLeader(List<Long> ids) {
+        return primary.keepAlive(ids);
     }
 
     /**
  * Serves a forwarded TTL request; empty if this member is not the leader.
  */
-    public CompletableFuture<Optional<List<LeaseAnswer>>> timeToLiveAsLeader(
-            LeaseQuestion question) {
-        return desk.timeToLive(question);
+    public CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAsLeader(
+            TimeToLiveRequest request) {
+        return primary.timeToLive(request);
     }
 
     /** Keepalives granted by this member as the leader. */
     public long renewed() {
-        return desk.renewed();
+        return primary.renewed();
     }
 
     /**
  * Leases expired by this member as the leader.
  */
     public long expired() {
-        return desk.expired();
+        return primary.expired();
     }
 
     @Override
     public void close() {
         thread.shutdown();
         keepAlives.close();
-        questions.close();
+        ttlRequests.close();
     }
 
     /**
@@ -222,8 +222,8 @@ public final class Lessor implements AutoCloseable {
         abandonCallsToFormerLeaders();
         var leaderKnown = replica.status().hasLeader();
         keepAlives.tick(leaderKnown);
-        questions.tick(leaderKnown);
-        desk.tick();
+        ttlRequests.tick(leaderKnown);
+        primary.tick();
     }
 
     /**
@@ -238,38 +238,38 @@ public final class Lessor implements AutoCloseable {
         }
     }
 
-    private CompletableFuture<Optional<List<LeaseAnswer>>> keepAliveAtLeader(List<Long> ids) {
-        if (desk.leads()) {
-            return desk.keepAlive(ids);
+    private CompletableFuture<Optional<List<LeaseResult>>> keepAliveAtLeader(List<Long> ids) {
+        if (primary.isLeader()) {
+            return primary.keepAlive(ids);
         }
         return otherLeader()
-                .map(leader -> track(leader, line.keepAlive(leader, ids)))
+                .map(leader -> track(leader, forwarder.keepAlive(leader, ids)))
                 .orElse(CompletableFuture.completedFuture(Optional.empty()));
     }
 
-    private CompletableFuture<Optional<List<LeaseAnswer>>> timeToLiveAtLeader(
-            List<LeaseQuestion> one) {
-        var question = one.getFirst();
-        if (desk.leads()) {
-            return desk.timeToLive(question);
+    private CompletableFuture<Optional<List<LeaseResult>>> timeToLiveAtLeader(
+            List<TimeToLiveRequest> batch) {
+        var request = batch.getFirst();
+        if (primary.isLeader()) {
+            return primary.timeToLive(request);
         }
         return otherLeader()
-                .map(leader -> track(leader, line.timeToLive(leader, question)))
+                .map(leader -> track(leader, forwarder.timeToLive(leader, request)))
                 .orElse(CompletableFuture.completedFuture(Optional.empty()));
     }
 
-    private CompletableFuture<Optional<List<LeaseAnswer>>> track(
-            MemberInfo leader, CompletableFuture<Optional<List<LeaseAnswer>>> answer) {
-        var call = new ForwardedCall(leader.id(), answer.copy());
+    private CompletableFuture<Optional<List<LeaseResult>>> track(
+            MemberInfo leader, CompletableFuture<Optional<List<LeaseResult>>> result) {
+        var call = new ForwardedCall(leader.id(), result.copy());
         forwarded.add(call);
-        return call.answer().whenComplete((_, _) -> forwarded.remove(call));
+        return call.result().whenComplete((_, _) -> forwarded.remove(call));
     }
 
     /** Such a call may hang until the request timeout, which is longer than many leases last. */
     private void abandonCallsToFormerLeaders() {
         for (var call : forwarded) {
             if (!call.leader().equals(replica.status().leader())) {
-                call.answer().complete(Optional.empty());
+                call.result().complete(Optional.empty());
             }
         }
     }

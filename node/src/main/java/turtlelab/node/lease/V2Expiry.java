@@ -6,8 +6,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
@@ -19,16 +19,16 @@ import turtlelab.node.state.v2.V2Command;
 public final class V2Expiry implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(V2Expiry.class);
     private static final long PERIOD_MILLIS = 500;
-    private static final CompletableFuture<?> NOTHING = CompletableFuture.completedFuture(true);
+    private static final CompletableFuture<?> DONE = CompletableFuture.completedFuture(true);
 
     private final Replica replica;
-    private final Time time;
+    private final TimeSource time;
     private final ScheduledExecutorService thread =
             Executors.newSingleThreadScheduledExecutor(
                     Thread.ofPlatform().daemon().name("v2-expiry").factory());
-    private CompletableFuture<?> underWay = NOTHING;
+    private CompletableFuture<?> inFlight = DONE;
 
-    V2Expiry(Replica replica, Time time) {
+    V2Expiry(Replica replica, TimeSource time) {
         this.replica = replica;
         this.time = time;
     }
@@ -36,7 +36,7 @@ public final class V2Expiry implements AutoCloseable {
     /**
  * Starts the task on its own thread. On a follower it only checks the role.
  */
-    public static V2Expiry start(Replica replica, Time time) {
+    public static V2Expiry start(Replica replica, TimeSource time) {
         var expiry = new V2Expiry(replica, time);
         var _ =
                 expiry.thread.scheduleWithFixedDelay(
@@ -60,30 +60,30 @@ public final class V2Expiry implements AutoCloseable {
  * Proposes an expiry unless one is in flight.
  */
     void tick() {
-        if (underWay.isDone()) {
-            underWay = expireWhatIsDue();
+        if (inFlight.isDone()) {
+            inFlight = expireDueKeys();
         }
     }
 
-    private CompletableFuture<?> expireWhatIsDue() {
+    private CompletableFuture<?> expireDueKeys() {
         long now = time.now().toEpochMilli();
-        if (replica.status().role() != Role.LEADER
+        if (replica.status().role() != RaftRole.LEADER
                 || replica.state().v2().nextExpirationMillis() > now) {
-            return NOTHING;
+            return DONE;
         }
-        return replica.execute(new Command.V2(new V2Command.Expire(now))).thenCompose(this::goOn);
+        return replica.execute(new Command.V2(new V2Command.Expire(now))).thenCompose(this::continueAfter);
     }
 
-    private CompletableFuture<?> goOn(Outcome outcome) {
+    private CompletableFuture<?> continueAfter(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Applied _ -> expireWhatIsDue();
+            case Outcome.Applied _ -> expireDueKeys();
             case Outcome.NotApplied(var reason) -> {
                 LOG.debug("expiry not applied: {}", reason);
-                yield NOTHING;
+                yield DONE;
             }
             case Outcome.Unknown(var reason) -> {
                 LOG.debug("expiry unknown: {}", reason);
-                yield NOTHING;
+                yield DONE;
             }
         };
     }

@@ -3,15 +3,15 @@ package turtlelab.node.maintenance;
 import java.util.concurrent.ExecutionException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.Time;
-import turtlelab.node.base.work.Duty;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.base.work.BackgroundTask;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.auth.Asker;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.auth.AuthInfo;
 
 /**
  * The leader's automatic compaction task. Runs on thread {@code auto-compaction}.
@@ -21,12 +21,12 @@ public final class AutoCompaction {
 
     private AutoCompaction() {}
 
-    public static Duty start(Replica replica, CompactionPlan plan, Time time) {
-        return Duty.start(
+    public static BackgroundTask start(Replica replica, AutoCompactor compactor, TimeSource time) {
+        return BackgroundTask.start(
                 "auto-compaction",
-                duty -> {
-                    while (duty.rest(plan.pause())) {
-                        look(replica, plan, time);
+                task -> {
+                    while (task.pause(compactor.pollInterval())) {
+                        compactIfDue(replica, compactor, time);
                     }
                 });
     }
@@ -34,16 +34,16 @@ public final class AutoCompaction {
     /**
  * Compacts if a compaction is due.
  */
-    static void look(Replica replica, CompactionPlan plan, Time time) throws InterruptedException {
-        var leads = replica.status().role() == Role.LEADER;
-        var due = plan.look(time.nanos(), replica.state().kv().revision(), leads);
+    static void compactIfDue(Replica replica, AutoCompactor compactor, TimeSource time) throws InterruptedException {
+        var isLeader = replica.status().role() == RaftRole.LEADER;
+        var due = compactor.poll(time.nanos(), replica.state().kv().revision(), isLeader);
         if (due.isEmpty()) {
             return;
         }
         var revision = due.getAsLong();
         var outcome = compact(replica, revision);
         if (isDone(outcome)) {
-            plan.compacted(time.nanos(), revision);
+            compactor.compacted(time.nanos(), revision);
             LOG.info("auto compaction to revision {} completed", revision);
         } else {
             LOG.warn(
@@ -55,7 +55,7 @@ public final class AutoCompaction {
         try {
             return replica.execute(
                             Command.sentBy(
-                                    Asker.node(replica.state().accounts()),
+                                    AuthInfo.node(replica.state().accounts()),
                                     new Command.Compact(revision)))
                     .get();
         } catch (ExecutionException e) {
@@ -65,7 +65,7 @@ public final class AutoCompaction {
 
     private static boolean isDone(Outcome outcome) {
         return outcome instanceof Outcome.Applied(var result, _, _)
-                && (result instanceof Result.Done
-                        || result.equals(new Result.Refused(Rejection.COMPACTED)));
+                && (result instanceof ApplyResult.Done
+                        || result.equals(new ApplyResult.Refused(Rejection.COMPACTED)));
     }
 }

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import turtlelab.join.quorum.Voters;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Status;
+import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
@@ -14,17 +14,17 @@ import turtlelab.node.state.Rejection;
  * etcd's strict reconfiguration check, which rejects changes that could lose quorum. A pure function of the current membership and connections.
  */
 final class ReconfigurationGuard {
-    private static final Duration STEADY = Duration.ofSeconds(5);
-    private static final double IN_SYNC = 0.9;
-    private static final int MOST_LEARNERS = 1;
+    private static final Duration MIN_CONNECTED_TIME = Duration.ofSeconds(5);
+    private static final double READY_FRACTION = 0.9;
+    private static final int MAX_LEARNERS = 1;
 
     private final MemberId self;
-    private final Connections connections;
+    private final PeerConnectivity connectivity;
     private final boolean strict;
 
-    ReconfigurationGuard(MemberId self, Connections connections, boolean strict) {
+    ReconfigurationGuard(MemberId self, PeerConnectivity connectivity, boolean strict) {
         this.self = self;
-        this.connections = connections;
+        this.connectivity = connectivity;
         this.strict = strict;
     }
 
@@ -36,7 +36,7 @@ final class ReconfigurationGuard {
             return Optional.of(Rejection.UNHEALTHY_CLUSTER);
         }
         var learners = members.list().stream().filter(MemberInfo::learner).count();
-        return learner && learners >= MOST_LEARNERS
+        return learner && learners >= MAX_LEARNERS
                 ? Optional.of(Rejection.TOO_MANY_LEARNERS)
                 : Optional.empty();
     }
@@ -51,7 +51,7 @@ final class ReconfigurationGuard {
             return Optional.of(Rejection.NOT_ENOUGH_STARTED_MEMBERS);
         }
         // A member that is down is no part of the active quorum, so it is safe to remove.
-        if (!id.equals(self) && connections.activeFor(id).isEmpty()) {
+        if (!id.equals(self) && connectivity.activeFor(id).isEmpty()) {
             return Optional.empty();
         }
         var voters = voters(members);
@@ -63,9 +63,9 @@ final class ReconfigurationGuard {
     /**
  * Leader only, since only the leader knows a learner's progress.
  */
-    Optional<Rejection> refusePromote(MemberTable members, Status leader, MemberId id) {
+    Optional<Rejection> refusePromote(MemberTable members, RaftStatus leader, MemberId id) {
         var progress = leader.progress().get(id);
-        if (progress != null && progress.matchIndex() < leader.lastIndex() * IN_SYNC) {
+        if (progress != null && progress.matchIndex() < leader.lastIndex() * READY_FRACTION) {
             return Optional.of(Rejection.LEARNER_NOT_READY);
         }
         var voters = voters(members);
@@ -89,7 +89,7 @@ final class ReconfigurationGuard {
 
     private boolean steady(MemberId id) {
         return id.equals(self)
-                || connections.activeFor(id).filter(up -> up.compareTo(STEADY) > 0).isPresent();
+                || connectivity.activeFor(id).filter(up -> up.compareTo(MIN_CONNECTED_TIME) > 0).isPresent();
     }
 
     private static List<MemberInfo> voters(MemberTable members) {

@@ -9,16 +9,16 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.MemberIds;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.ChangeRefusal;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.member.Members.Answer.Changed;
-import turtlelab.node.member.Members.Answer.Failed;
-import turtlelab.node.member.Members.Answer.Refused;
-import turtlelab.node.member.Members.Answer.RemovedForEver;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.member.MemberService.Response.Changed;
+import turtlelab.node.member.MemberService.Response.Failed;
+import turtlelab.node.member.MemberService.Response.Refused;
+import turtlelab.node.member.MemberService.Response.AlreadyRemoved;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable;
@@ -28,36 +28,36 @@ import turtlelab.node.state.Rejection;
 /**
  * The membership service on top of the replica. Thread-safe; never blocks.
  */
-public final class ReplicatedMembers implements Members {
+public final class ReplicatedMembers implements MemberService {
     /**
  * The number and delay of retries while another change is in progress.
  */
-    private static final int MORE_ATTEMPTS = 15;
+    private static final int MAX_RETRIES = 15;
 
-    private static final Executor SOON =
+    private static final Executor RETRY_DELAY =
             CompletableFuture.delayedExecutor(20, TimeUnit.MILLISECONDS);
 
     private final Replica replica;
     private final ReconfigurationGuard guard;
-    private final LeaderCalls leaderCalls;
-    private final Time time;
+    private final PromotionForwarder forwarder;
+    private final TimeSource time;
     private final LongAdder promotions = new LongAdder();
 
     /**
  * The dependencies other than the replica.
  */
-    public record Surroundings(Connections connections, LeaderCalls leaderCalls, Time time) {}
+    public record Dependencies(PeerConnectivity connectivity, PromotionForwarder forwarder, TimeSource time) {}
 
     /**
      * Members of a replica.
      *
      * @param strict whether changes that could cost the quorum are refused
      */
-    public ReplicatedMembers(Replica replica, Surroundings surroundings, boolean strict) {
+    public ReplicatedMembers(Replica replica, Dependencies dependencies, boolean strict) {
         this.replica = replica;
-        this.guard = new ReconfigurationGuard(replica.self(), surroundings.connections(), strict);
-        this.leaderCalls = surroundings.leaderCalls();
-        this.time = surroundings.time();
+        this.guard = new ReconfigurationGuard(replica.self(), dependencies.connectivity(), strict);
+        this.forwarder = dependencies.forwarder();
+        this.time = dependencies.time();
     }
 
     @Override
@@ -71,17 +71,17 @@ public final class ReplicatedMembers implements Members {
     }
 
     @Override
-    public CompletableFuture<Answer> add(List<String> peerUrls, boolean learner) {
+    public CompletableFuture<Response> add(List<String> peerUrls, boolean learner) {
         UrlSet urls;
         try {
             urls = UrlSet.of(peerUrls);
         } catch (IllegalArgumentException e) {
             return badUrls(e);
         }
-        return patiently(() -> add(urls, learner), MORE_ATTEMPTS);
+        return withRetries(() -> add(urls, learner), MAX_RETRIES);
     }
 
-    private CompletableFuture<Answer> add(UrlSet urls, boolean learner) {
+    private CompletableFuture<Response> add(UrlSet urls, boolean learner) {
         var refusal = guard.refuseAdd(list(), learner);
         if (refusal.isPresent()) {
             return refused(refusal.get());
@@ -94,11 +94,11 @@ public final class ReplicatedMembers implements Members {
     }
 
     @Override
-    public CompletableFuture<Answer> remove(MemberId id) {
-        return patiently(() -> removeNow(id), MORE_ATTEMPTS);
+    public CompletableFuture<Response> remove(MemberId id) {
+        return withRetries(() -> removeNow(id), MAX_RETRIES);
     }
 
-    private CompletableFuture<Answer> removeNow(MemberId id) {
+    private CompletableFuture<Response> removeNow(MemberId id) {
         var refusal = guard.refuseRemove(list(), id);
         return refusal.isPresent()
                 ? refused(refusal.get())
@@ -106,37 +106,37 @@ public final class ReplicatedMembers implements Members {
     }
 
     @Override
-    public CompletableFuture<Answer> update(MemberId id, List<String> peerUrls) {
+    public CompletableFuture<Response> update(MemberId id, List<String> peerUrls) {
         try {
             var update = new MembershipChange.Update(id, UrlSet.of(peerUrls).texts());
-            return patiently(() -> change(update), MORE_ATTEMPTS);
+            return withRetries(() -> change(update), MAX_RETRIES);
         } catch (IllegalArgumentException e) {
             return list().find(id).isEmpty() ? refused(Rejection.MEMBER_NOT_FOUND) : badUrls(e);
         }
     }
 
     @Override
-    public CompletableFuture<Answer> promote(MemberId id) {
-        return patiently(() -> promoteNow(id), MORE_ATTEMPTS);
+    public CompletableFuture<Response> promote(MemberId id) {
+        return withRetries(() -> promoteNow(id), MAX_RETRIES);
     }
 
-    private CompletableFuture<Answer> promoteNow(MemberId id) {
+    private CompletableFuture<Response> promoteNow(MemberId id) {
         var status = replica.status();
-        if (status.role() == Role.LEADER) {
+        if (status.role() == RaftRole.LEADER) {
             var refusal = guard.refusePromote(list(), status, id);
             return refusal.isPresent()
                     ? refused(refusal.get())
-                    : change(new MembershipChange.Promote(id)).thenApply(this::noted);
+                    : change(new MembershipChange.Promote(id)).thenApply(this::countPromotion);
         }
         var leader = leader();
         return leader.isEmpty()
-                ? answer(new Failed(new Outcome.Change.NotApplied(Refusal.NO_LEADER)))
-                : leaderCalls
+                ? response(new Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)))
+                : forwarder
                         .promote(leader.get(), id)
                         .thenCompose(reply -> afterPromotion(reply, id));
     }
 
-    private Answer noted(Answer promotion) {
+    private Response countPromotion(Response promotion) {
         if (promotion instanceof Changed) {
             promotions.increment();
         }
@@ -151,55 +151,55 @@ public final class ReplicatedMembers implements Members {
     /**
  * The leader has applied it; ReadIndex ensures that this member has too.
  */
-    private CompletableFuture<Answer> afterPromotion(LeaderCalls.Reply reply, MemberId id) {
+    private CompletableFuture<Response> afterPromotion(PromotionForwarder.Reply reply, MemberId id) {
         if (!reply.reached()) {
-            return answer(new Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT)));
+            return response(new Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT)));
         }
         if (reply.rejection().isPresent()) {
             return refused(reply.rejection().get());
         }
-        return replica.readPoint().thenApply(_ -> changed(nobody(id)));
+        return replica.readIndex().thenApply(_ -> changed(placeholder(id)));
     }
 
     /**
  * A client may request the next change before the leader's Raft core has seen the previous one complete. Retries cover that moment, and run the guards again.
  */
-    private static CompletableFuture<Answer> patiently(
-            Supplier<CompletableFuture<Answer>> attempt, int more) {
+    private static CompletableFuture<Response> withRetries(
+            Supplier<CompletableFuture<Response>> attempt, int retries) {
         return attempt.get()
                 .thenCompose(
-                        answer ->
-                                more > 0 && isBehindAnother(answer)
-                                        ? after(attempt, more - 1)
-                                        : answer(answer));
+                        response ->
+                                retries > 0 && isChangeInProgress(response)
+                                        ? retryLater(attempt, retries - 1)
+                                        : response(response));
     }
 
-    private static CompletableFuture<Answer> after(
-            Supplier<CompletableFuture<Answer>> attempt, int more) {
-        var pause = CompletableFuture.runAsync(() -> {}, SOON);
-        return pause.thenCompose(_ -> patiently(attempt, more));
+    private static CompletableFuture<Response> retryLater(
+            Supplier<CompletableFuture<Response>> attempt, int retries) {
+        var pause = CompletableFuture.runAsync(() -> {}, RETRY_DELAY);
+        return pause.thenCompose(_ -> withRetries(attempt, retries));
     }
 
-    private static boolean isBehindAnother(Answer answer) {
-        return answer instanceof Failed(Outcome.Change.NotApplied(var reason))
-                && reason == Refusal.CHANGE_IN_PROGRESS;
+    private static boolean isChangeInProgress(Response response) {
+        return response instanceof Failed(Outcome.Change.NotApplied(var reason))
+                && reason == RaftRefusal.CHANGE_IN_PROGRESS;
     }
 
     /**
  * No member has ID 0, and the log accepts no change without a member.
  */
-    private CompletableFuture<Answer> change(MembershipChange change) {
+    private CompletableFuture<Response> change(MembershipChange change) {
         if (change.id().isNone()) {
             return refused(Rejection.MEMBER_NOT_FOUND);
         }
-        var before = list().find(change.id()).orElse(nobody(change.id()));
-        return replica.change(change).thenApply(outcome -> answer(before, outcome));
+        var before = list().find(change.id()).orElse(placeholder(change.id()));
+        return replica.change(change).thenApply(outcome -> response(before, outcome));
     }
 
-    private Answer answer(MemberInfo before, Outcome.Change outcome) {
+    private Response response(MemberInfo before, Outcome.Change outcome) {
         return switch (outcome) {
             case Outcome.Change.Changed _ -> changed(before);
-            case Outcome.Change.DidNotFit(var refusal) -> misfit(refusal, before.id());
+            case Outcome.Change.Rejected(var refusal) -> rejected(refusal, before.id());
             case Outcome.Change.NotApplied _, Outcome.Change.Unknown _ -> new Failed(outcome);
         };
     }
@@ -209,30 +209,30 @@ public final class ReplicatedMembers implements Members {
         return new Changed(members.find(before.id()).orElse(before), members);
     }
 
-    private static Answer misfit(ChangeRefusal refusal, MemberId id) {
+    private static Response rejected(ChangeRefusal refusal, MemberId id) {
         return switch (refusal) {
             case MEMBER_EXISTS -> new Refused(Rejection.MEMBER_EXISTS, "");
-            case MEMBER_REMOVED -> new RemovedForEver(id);
+            case MEMBER_REMOVED -> new AlreadyRemoved(id);
             case MEMBER_NOT_FOUND -> new Refused(Rejection.MEMBER_NOT_FOUND, "");
             case PEER_URL_EXISTS -> new Refused(Rejection.PEER_URL_EXISTS, "");
             case NOT_A_LEARNER -> new Refused(Rejection.NOT_A_LEARNER, "");
         };
     }
 
-    private static MemberInfo nobody(MemberId id) {
+    private static MemberInfo placeholder(MemberId id) {
         return new MemberInfo(id, "", List.of(), List.of(), false);
     }
 
-    private static CompletableFuture<Answer> badUrls(IllegalArgumentException e) {
+    private static CompletableFuture<Response> badUrls(IllegalArgumentException e) {
         var detail = String.valueOf(e.getMessage());
-        return answer(new Refused(Rejection.BAD_MEMBER_URLS, detail));
+        return response(new Refused(Rejection.BAD_MEMBER_URLS, detail));
     }
 
-    private static CompletableFuture<Answer> refused(Rejection rejection) {
-        return answer(new Refused(rejection, ""));
+    private static CompletableFuture<Response> refused(Rejection rejection) {
+        return response(new Refused(rejection, ""));
     }
 
-    private static CompletableFuture<Answer> answer(Answer answer) {
-        return CompletableFuture.completedFuture(answer);
+    private static CompletableFuture<Response> response(Response response) {
+        return CompletableFuture.completedFuture(response);
     }
 }

@@ -7,13 +7,13 @@ import io.netty.handler.codec.CorruptedFrameException;
 import java.util.List;
 
 /**
- * A decoder that splits a byte stream into {@link Frame}s and validates them: magic once, then per frame its length (4 bytes), CRC32C (4 bytes) of what follows, kind (1 byte) and content. The length is checked before anything is buffered for it. Invalid input closes the connection.
+ * A decoder that splits a byte stream into {@link PeerFrame}s and validates them: magic once, then per frame its length (4 bytes), CRC32C (4 bytes) of what follows, kind (1 byte) and content. The length is checked before anything is buffered for it. Invalid input closes the connection.
  */
 final class FrameDecoder extends ByteToMessageDecoder {
     /**
  * Several times the largest entry batch or snapshot chunk.
  */
-    static final int LONGEST = 16 << 20;
+    static final int MAX_FRAME_BYTES = 16 << 20;
 
     private final boolean expectsMagic;
     private boolean begun;
@@ -21,14 +21,14 @@ final class FrameDecoder extends ByteToMessageDecoder {
     /**
  * For incoming connections.
  */
-    static FrameDecoder ofAcceptor() {
+    static FrameDecoder forInbound() {
         return new FrameDecoder(true);
     }
 
     /**
  * For outgoing connections.
  */
-    static FrameDecoder ofCaller() {
+    static FrameDecoder forOutbound() {
         return new FrameDecoder(false);
     }
 
@@ -43,20 +43,20 @@ final class FrameDecoder extends ByteToMessageDecoder {
             return;
         }
         begun = true;
-        if (in.readableBytes() < FrameWriter.HEAD) {
+        if (in.readableBytes() < FrameWriter.HEADER_BYTES) {
             return;
         }
         var length = in.getInt(in.readerIndex());
-        if (length < 1 || length > LONGEST) {
+        if (length < 1 || length > MAX_FRAME_BYTES) {
             throw new CorruptedFrameException("frame of " + length + " bytes");
         }
-        if (in.readableBytes() >= FrameWriter.HEAD + length) {
+        if (in.readableBytes() >= FrameWriter.HEADER_BYTES + length) {
             out.add(frame(in.skipBytes(Integer.BYTES), length));
         }
     }
 
     private static boolean readMagic(ByteBuf in) {
-        var magic = Hello.magic();
+        var magic = HandshakeRequest.magic();
         if (in.readableBytes() < magic.length) {
             return false;
         }
@@ -68,12 +68,12 @@ final class FrameDecoder extends ByteToMessageDecoder {
         return true;
     }
 
-    private static Frame frame(ByteBuf in, int length) {
+    private static PeerFrame frame(ByteBuf in, int length) {
         var crc = in.readInt();
         if (crc != FrameWriter.checksum(in, in.readerIndex(), length)) {
             throw new CorruptedFrameException("frame checksum mismatch");
         }
-        var kind = Frame.Kind.of(in.readUnsignedByte());
-        return new Frame(kind, in.readRetainedSlice(length - 1));
+        var kind = PeerFrame.Kind.of(in.readUnsignedByte());
+        return new PeerFrame(kind, in.readRetainedSlice(length - 1));
     }
 }

@@ -11,22 +11,22 @@ import java.util.zip.CRC32C;
  */
 final class FrameWriter {
     /** Length and checksum. */
-    static final int HEAD = 2 * Integer.BYTES;
+    static final int HEADER_BYTES = 2 * Integer.BYTES;
 
     private FrameWriter() {}
 
-    static ByteBuf frame(ByteBufAllocator allocator, Frame.Kind kind, ByteBuffer content) {
+    static ByteBuf frame(ByteBufAllocator allocator, PeerFrame.Kind kind, ByteBuffer content) {
         return frame(allocator, kind, content.remaining(), out -> out.writeBytes(content));
     }
 
-    static ByteBuf frame(ByteBufAllocator allocator, Frame.Kind kind, Consumer<ByteBuf> content) {
+    static ByteBuf frame(ByteBufAllocator allocator, PeerFrame.Kind kind, Consumer<ByteBuf> content) {
         return frame(allocator, kind, 64, content);
     }
 
-    static ByteBuf hello(ByteBufAllocator allocator, Hello hello) {
-        var frame = frame(allocator, Frame.Kind.HELLO, hello::write);
+    static ByteBuf handshake(ByteBufAllocator allocator, HandshakeRequest handshake) {
+        var frame = frame(allocator, PeerFrame.Kind.HELLO, handshake::write);
         try {
-            var magic = Hello.magic();
+            var magic = HandshakeRequest.magic();
             return allocator
                     .buffer(magic.length + frame.readableBytes())
                     .writeBytes(magic)
@@ -45,11 +45,11 @@ final class FrameWriter {
     }
 
     private static ByteBuf frame(
-            ByteBufAllocator allocator, Frame.Kind kind, int size, Consumer<ByteBuf> content) {
-        var out = allocator.buffer(HEAD + 1 + size).writeZero(HEAD).writeByte(kind.code());
+            ByteBufAllocator allocator, PeerFrame.Kind kind, int size, Consumer<ByteBuf> content) {
+        var out = allocator.buffer(HEADER_BYTES + 1 + size).writeZero(HEADER_BYTES).writeByte(kind.code());
         content.accept(out);
-        var length = out.readableBytes() - HEAD;
-        out.setInt(0, length).setInt(Integer.BYTES, checksum(out, HEAD, length));
+        var length = out.readableBytes() - HEADER_BYTES;
+        out.setInt(0, length).setInt(Integer.BYTES, checksum(out, HEADER_BYTES, length));
         return out;
     }
 }

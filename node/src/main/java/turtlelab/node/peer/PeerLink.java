@@ -18,7 +18,7 @@ import javax.net.ssl.SSLEngine;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.wire.MessageCodec;
 
 /**
@@ -31,9 +31,9 @@ final class PeerLink implements AutoCloseable {
     private final EventLoop loop;
     private final LocalPeer local;
     private final PeerStatus.Address address;
-    private final Caller.Events events;
-    private final Outbox outbox = new Outbox();
-    private final BackOff backOff = new BackOff();
+    private final OutboundConnection.Events events;
+    private final PeerSendQueue queue = new PeerSendQueue();
+    private final ReconnectBackoff backOff = new ReconnectBackoff();
     private int attempts;
     private @Nullable Channel channel;
     private volatile boolean closed;
@@ -43,7 +43,7 @@ final class PeerLink implements AutoCloseable {
     private record State(
             boolean active, long sinceNanos, Optional<Duration> roundTrip, String problem) {}
 
-    PeerLink(EventLoop loop, LocalPeer local, PeerStatus.Address address, Caller.Events events) {
+    PeerLink(EventLoop loop, LocalPeer local, PeerStatus.Address address, OutboundConnection.Events events) {
         this.loop = loop;
         this.local = local;
         this.address = address;
@@ -61,8 +61,8 @@ final class PeerLink implements AutoCloseable {
     /**
  * Queues a message, or drops it if the queue is full. Never blocks.
  */
-    void send(Message message) {
-        if (outbox.offer(message) && !closed) {
+    void send(RaftMessage message) {
+        if (queue.offer(message) && !closed) {
             loop.execute(this::drain);
         }
     }
@@ -77,7 +77,7 @@ final class PeerLink implements AutoCloseable {
     }
 
     long dropped() {
-        return outbox.dropped();
+        return queue.dropped();
     }
 
     @Override
@@ -102,21 +102,21 @@ final class PeerLink implements AutoCloseable {
     /**
  * The member accepted the handshake.
  */
-    void welcomed() {
+    void accepted() {
         backOff.succeeded();
         state = new State(true, local.time().nanos(), Optional.empty(), "");
-        outbox.connected(true);
+        queue.connected(true);
         events.connected(address);
         drain();
     }
 
-    void answered(Duration roundTrip) {
+    void pongReceived(Duration roundTrip) {
         var now = state;
         state = new State(now.active(), now.sinceNanos(), Optional.of(roundTrip), now.problem());
-        events.answered(address, roundTrip);
+        events.pongReceived(address, roundTrip);
     }
 
-    Caller.Events events() {
+    OutboundConnection.Events events() {
         return events;
     }
 
@@ -130,7 +130,7 @@ final class PeerLink implements AutoCloseable {
         }
         var written = false;
         while (current.isWritable()) {
-            var message = outbox.poll();
+            var message = queue.poll();
             if (message == null) {
                 break;
             }
@@ -147,7 +147,7 @@ final class PeerLink implements AutoCloseable {
  */
     void lost(String problem) {
         channel = null;
-        outbox.connected(false);
+        queue.connected(false);
         var wasActive = state.active();
         state = new State(false, 0, Optional.empty(), problem);
         if (closed) {
@@ -157,8 +157,8 @@ final class PeerLink implements AutoCloseable {
         var _ = loop.schedule(this::resolve, backOff.nextMillis(), TimeUnit.MILLISECONDS);
     }
 
-    private static ByteBuf frame(Channel channel, Message message) {
-        return FrameWriter.frame(channel.alloc(), Frame.Kind.MESSAGE, MessageCodec.encode(message));
+    private static ByteBuf frame(Channel channel, RaftMessage message) {
+        return FrameWriter.frame(channel.alloc(), PeerFrame.Kind.MESSAGE, MessageCodec.encode(message));
     }
 
     /**
@@ -178,7 +178,7 @@ final class PeerLink implements AutoCloseable {
                             var engine =
                                     Optional.of(url)
                                             .filter(HttpUrl::secure)
-                                            .map(local.tls()::calling);
+                                            .map(local.tls()::clientEngine);
                             if (!loop.isShuttingDown()) {
                                 loop.execute(() -> connect(target, engine));
                             }
@@ -193,7 +193,7 @@ final class PeerLink implements AutoCloseable {
             lost("no such host " + target.getHostString());
             return;
         }
-        var caller = new Caller(this);
+        var handler = new OutboundConnection(this);
         new Bootstrap()
                 .group(loop)
                 .channel(NioSocketChannel.class)
@@ -206,7 +206,7 @@ final class PeerLink implements AutoCloseable {
                             protected void initChannel(Channel created) {
                                 engine.map(PeerLink::secured)
                                         .ifPresent(created.pipeline()::addLast);
-                                created.pipeline().addLast(FrameDecoder.ofCaller(), caller);
+                                created.pipeline().addLast(FrameDecoder.forOutbound(), handler);
                             }
                         })
                 .connect(target)
@@ -222,7 +222,7 @@ final class PeerLink implements AutoCloseable {
 
     private void connected(ChannelFuture done) {
         if (!done.isSuccess()) {
-            lost(Problem.of(done.cause()));
+            lost(PeerErrors.of(done.cause()));
         } else if (closed) {
             var _ = done.channel().close();
         } else {

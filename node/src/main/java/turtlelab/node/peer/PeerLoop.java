@@ -44,7 +44,7 @@ final class PeerLoop implements EngineThread {
     }
 
     @Override
-    public void attend() {
+    public void runPending() {
         var _ = loop.runNow(IO_NANOS);
     }
 
@@ -63,9 +63,9 @@ final class PeerLoop implements EngineThread {
     /**
  * Closes all sockets and stops the thread. The engine must have stopped first.
  */
-    void close(Duration atMost) throws InterruptedException {
-        loop.shutdownGracefully(0, atMost.toMillis(), TimeUnit.MILLISECONDS)
-                .await(2 * atMost.toMillis(), TimeUnit.MILLISECONDS);
+    void close(Duration timeout) throws InterruptedException {
+        loop.shutdownGracefully(0, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .await(2 * timeout.toMillis(), TimeUnit.MILLISECONDS);
     }
 
     private void run() {

@@ -4,42 +4,42 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.AnswerRoom;
-import turtlelab.node.state.KvCounts;
+import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.MemberTable;
-import turtlelab.node.state.State;
+import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.Accounts;
-import turtlelab.node.state.kv.KvAnswer;
+import turtlelab.node.state.kv.KvResponse;
 import turtlelab.node.state.kv.KvView;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.index.KeyMemory;
 import turtlelab.node.state.lease.LeaseView;
-import turtlelab.node.state.sum.Stretch;
+import turtlelab.node.state.sum.RevisionSpan;
 import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.auth.V2AuthView;
-import turtlelab.node.storage.StorageRetired;
+import turtlelab.node.storage.StorageRetiredException;
 
 /**
  * A view of the current state that stays valid while a leader's snapshot replaces it: a read that finds the old state retired is retried on the new one.
  */
 final class CurrentState implements StateView {
-    private final Bells published = new Bells();
-    private volatile State state;
+    private final ApplyNotifier published = new ApplyNotifier();
+    private volatile ReplicatedState state;
 
-    CurrentState(State state) {
+    CurrentState(ReplicatedState state) {
         this.state = state;
     }
 
-    State get() {
+    ReplicatedState get() {
         return state;
     }
 
-    void replace(State next) {
+    void replace(ReplicatedState next) {
         state = next;
-        published.ring();
+        published.signal();
     }
 
     /**
@@ -47,23 +47,23 @@ final class CurrentState implements StateView {
  */
     void publish(long appliedIndex) {
         state.publish(appliedIndex);
-        published.ring();
+        published.signal();
     }
 
     /**
  * Adds a listener that runs whenever new state is readable.
  */
-    void onPublication(Runnable bell) {
-        published.add(bell);
+    void onPublication(Runnable listener) {
+        published.add(listener);
     }
 
     /** Reads the newest state, and again when it was replaced meanwhile. */
-    <T> T read(Function<State, T> reading) {
+    <T> T read(Function<ReplicatedState, T> reading) {
         while (true) {
             var now = state;
             try {
                 return reading.apply(now);
-            } catch (StorageRetired retired) {
+            } catch (StorageRetiredException retired) {
                 if (now == state) {
                     throw retired;
                 }
@@ -73,7 +73,7 @@ final class CurrentState implements StateView {
 
     @Override
     public KvView kv() {
-        return new Keys();
+        return new CurrentKv();
     }
 
     @Override
@@ -122,7 +122,7 @@ final class CurrentState implements StateView {
     }
 
     /** The key space of whichever state is the newest. */
-    private final class Keys implements KvView {
+    private final class CurrentKv implements KvView {
         @Override
         public long revision() {
             return state.kv().revision();
@@ -144,8 +144,8 @@ final class CurrentState implements StateView {
         }
 
         @Override
-        public KvCounts counts() {
-            return state.kv().counts();
+        public KvCounters counters() {
+            return state.kv().counters();
         }
 
         @Override
@@ -154,13 +154,13 @@ final class CurrentState implements StateView {
         }
 
         @Override
-        public Stretch.Sum sum(Stretch stretch, long upTo) {
-            return read(now -> now.kv().sum(stretch, upTo));
+        public RevisionSpan.Hash sum(RevisionSpan span, long upTo) {
+            return read(now -> now.kv().sum(span, upTo));
         }
 
         @Override
-        public KvAnswer range(Operation.Range range, AnswerRoom room) {
-            return read(now -> now.kv().range(range, room));
+        public KvResponse range(Operation.Range range, ResponseBudget budget) {
+            return read(now -> now.kv().range(range, budget));
         }
 
         @Override
@@ -169,8 +169,8 @@ final class CurrentState implements StateView {
         }
 
         @Override
-        public KvAnswer readOnlyTxn(Operation.Txn txn, AnswerRoom room) {
-            return read(now -> now.kv().readOnlyTxn(txn, room));
+        public KvResponse readOnlyTxn(Operation.Txn txn, ResponseBudget budget) {
+            return read(now -> now.kv().readOnlyTxn(txn, budget));
         }
     }
 }

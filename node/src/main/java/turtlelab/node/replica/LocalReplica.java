@@ -10,36 +10,36 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.work.Beat;
-import turtlelab.node.base.work.Crew;
-import turtlelab.node.base.work.Threads;
+import turtlelab.node.base.work.PeriodicTask;
+import turtlelab.node.base.work.WorkerFactory;
+import turtlelab.node.base.work.ThreadWorkerFactory;
 import turtlelab.node.consensus.Consensus;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.SnapshotMark;
-import turtlelab.node.consensus.SnapshotReader;
-import turtlelab.node.consensus.SnapshotWriter;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftSnapshotMeta;
+import turtlelab.node.consensus.RaftSnapshotReader;
+import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.consensus.Status;
-import turtlelab.node.replica.upkeep.OutsideHeap;
-import turtlelab.node.replica.upkeep.SpaceGuard;
-import turtlelab.node.replica.upkeep.StoreUpkeep;
-import turtlelab.node.replica.upkeep.Upkeep;
+import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.replica.upkeep.DirectMemory;
+import turtlelab.node.replica.upkeep.QuotaMonitor;
+import turtlelab.node.replica.upkeep.StoreMaintenance;
+import turtlelab.node.replica.upkeep.Maintenance;
 import turtlelab.node.replica.wire.CommandCodec;
 import turtlelab.node.replica.wire.ProposalId;
-import turtlelab.node.state.AnswerRoom;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.State;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.StateView;
 import turtlelab.node.state.kv.KvStore;
-import turtlelab.node.storage.ImageReader;
+import turtlelab.node.storage.StateSnapshotReader;
 import turtlelab.node.storage.Storage;
-import turtlelab.node.storage.Unfinished;
+import turtlelab.node.storage.UnfinishedChange;
 
 /**
  * The link between consensus and state on one member. As a {@link Replica} it gives every command an ID and returns the result of this member's own apply to the proposer. As a {@link StateMachine} it applies entries; at the end of a batch it publishes the state and completes the proposals, and writes to disk afterwards. <p>Lifecycle: {@link #open}, start the engine with it, {@link #connect}; to shut down, stop the engine first, then {@link #close}.
@@ -48,18 +48,18 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     private static final Duration TICK = Duration.ofMillis(100);
 
     private final ReplicaSettings settings;
-    private final StateKeeper keeper;
+    private final CommitScheduler commits;
     private final CurrentState state;
-    private final Leadership leadership;
-    private final Answers answers;
-    private final Proposals proposals;
-    private final ReadPoints readPoints;
-    private final StoreUpkeep upkeep;
-    private final SpaceGuard space;
-    private final Beat timer;
+    private final LeaderTracker leaderTracker;
+    private final CompletionExecutor completions;
+    private final ProposalTracker tracker;
+    private final ReadIndexBatcher reads;
+    private final StoreMaintenance maintenance;
+    private final QuotaMonitor quota;
+    private final PeriodicTask timer;
     private final AtomicLong sequence;
-    private final V2News v2News = new V2News();
-    private final ApplyFigures applying;
+    private final V2EventPublisher v2Events = new V2EventPublisher();
+    private final ApplyMetrics applyMetrics;
     private final AppliedState recovered;
 
     // Confined to the apply thread.
@@ -70,55 +70,55 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
 
     private volatile Consumer<Command.LogIn> logins = _ -> {};
 
-    private LocalReplica(ReplicaSettings settings, Storage storage, Crew crew) throws IOException {
+    private LocalReplica(ReplicaSettings settings, Storage storage, WorkerFactory workers) throws IOException {
         var time = settings.time();
         this.settings = settings;
-        this.keeper = new StateKeeper(storage, crew, time, settings.fatal());
-        this.answers = new Answers(crew);
-        var bounds =
-                new KvStore.Bounds(
-                        this::writePart, ReplicaSettings.MOST_ANSWER_BYTES, new OutsideHeap());
-        this.state = new CurrentState(State.open(storage, bounds));
-        this.applying = new ApplyFigures(time);
-        this.leadership = new Leadership(time.ofCluster());
-        this.proposals = new Proposals(settings.self(), leadership, answers);
-        this.readPoints = new ReadPoints(leadership, answers, settings.requestTimeout().toNanos());
+        this.commits = new CommitScheduler(storage, workers, time, settings.fatal());
+        this.completions = new CompletionExecutor(workers);
+        var limits =
+                new KvStore.Limits(
+                        this::writePart, ReplicaSettings.MAX_RESPONSE_BYTES, new DirectMemory());
+        this.state = new CurrentState(ReplicatedState.open(storage, limits));
+        this.applyMetrics = new ApplyMetrics(time);
+        this.leaderTracker = new LeaderTracker(time.ofCluster());
+        this.tracker = new ProposalTracker(settings.self(), leaderTracker, completions);
+        this.reads = new ReadIndexBatcher(leaderTracker, completions, settings.requestTimeout().toNanos());
         // IDs must differ from those that this member proposed before a restart.
         this.sequence = new AtomicLong(time.now().toEpochMilli() << 20);
-        var access = new Room(this, keeper, state, leadership);
-        this.upkeep = new StoreUpkeep(access, crew, time);
-        this.space = new SpaceGuard(settings.self(), settings.limits(), access, this::execute);
-        this.recovered = Images.appliedState(storage.mark());
+        var access = new ReplicaMaintenanceAccess(this, commits, state, leaderTracker);
+        this.maintenance = new StoreMaintenance(access, workers, time);
+        this.quota = new QuotaMonitor(settings.self(), settings.limits(), access, this::execute);
+        this.recovered = SnapshotConversions.appliedState(storage.metadata());
         this.applied = recovered;
-        state.get().membersAre(Images.places(applied.membership()));
+        state.get().setMembers(SnapshotConversions.members(applied.membership()));
         state.get().publish(applied.index());
-        readPoints.appliedUpTo(applied.index());
-        this.timer = crew.beat("replica-timer", TICK, this::tick);
+        reads.appliedUpTo(applied.index());
+        this.timer = workers.periodic("replica-timer", TICK, this::tick);
     }
 
     private void tick() {
-        proposals.tick();
-        readPoints.tick();
-        upkeep.tick();
-        space.tick();
+        tracker.tick();
+        reads.tick();
+        maintenance.tick();
+        quota.tick();
     }
 
     /** Takes over a storage, which it closes at the end. */
     public static LocalReplica open(ReplicaSettings settings, Storage storage) throws IOException {
-        return open(settings, storage, Threads.REAL);
+        return open(settings, storage, ThreadWorkerFactory.INSTANCE);
     }
 
     /**
  * The same with a custom factory for the background workers.
  */
-    public static LocalReplica open(ReplicaSettings settings, Storage storage, Crew crew)
+    public static LocalReplica open(ReplicaSettings settings, Storage storage, WorkerFactory workers)
             throws IOException {
-        return new LocalReplica(settings, storage, crew);
+        return new LocalReplica(settings, storage, workers);
     }
 
     /** From now on proposals go to this engine, which drives this state machine. */
     public void connect(Consensus engine) {
-        leadership.connect(engine);
+        leaderTracker.connect(engine);
         timer.wake();
     }
 
@@ -126,12 +126,12 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
  * Adds a listener for changes of role, term or leader. Engine thread; it must not block.
  */
     public void onRoleChange(Consumer<RoleChange> listener) {
-        leadership.listen(listener);
+        leaderTracker.listen(listener);
     }
 
     @Override
-    public void onPublication(Runnable bell) {
-        state.onPublication(bell);
+    public void onPublication(Runnable listener) {
+        state.onPublication(listener);
     }
 
     /**
@@ -142,8 +142,8 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     /** Completes when this member has applied the entry at a position of the log. */
-    public CompletableFuture<Outcome.ReadPoint> awaitApplied(long index) {
-        return readPoints.applied(index);
+    public CompletableFuture<Outcome.ReadIndex> awaitApplied(long index) {
+        return reads.applied(index);
     }
 
     /** How long a request may take before it is answered as timed out. */
@@ -154,13 +154,13 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     /** Counters since the start. */
     public ReplicaMetrics metrics() {
         return new ReplicaMetrics(
-                proposals.underWay(),
-                proposals.failures(),
-                leadership.leadersSeen(),
-                keeper.commits(),
-                keeper.syncs(),
-                applying.now(),
-                readPoints.figures());
+                tracker.pendingCount(),
+                tracker.failures(),
+                leaderTracker.leadersSeen(),
+                commits.commits(),
+                commits.syncs(),
+                applyMetrics.now(),
+                reads.metrics());
     }
 
     @Override
@@ -174,24 +174,24 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     @Override
-    public CompletableFuture<Outcome> execute(Command command, AnswerRoom room) {
-        var refusal = Proposals.neverRight(command);
+    public CompletableFuture<Outcome> execute(Command command, ResponseBudget budget) {
+        var refusal = ProposalTracker.validate(command);
         if (refusal.isPresent()) {
             return CompletableFuture.completedFuture(refused(refusal.get()));
         }
-        var full = space.refusal(command);
-        return full.isPresent() ? full.get().thenApply(this::refused) : propose(command, room);
+        var full = quota.rejection(command);
+        return full.isPresent() ? full.get().thenApply(this::refused) : propose(command, budget);
     }
 
-    private CompletableFuture<Outcome> propose(Command command, AnswerRoom room) {
+    private CompletableFuture<Outcome> propose(Command command, ResponseBudget budget) {
         var id = nextId();
         var encoded = CommandCodec.encode(id, command);
-        if (encoded.length() > settings.mostBytesOf(command)) {
+        if (encoded.length() > settings.maxBytesOf(command)) {
             return CompletableFuture.completedFuture(refused(Rejection.REQUEST_TOO_LARGE));
         }
         var future = new CompletableFuture<Outcome>();
-        var body = new Pending.Body.OfCommand(encoded, room, future);
-        proposals.submit(id.sequence(), new Pending(body, settings.deadline()));
+        var body = new PendingProposal.Body.OfCommand(encoded, budget, future);
+        tracker.submit(id.sequence(), new PendingProposal(body, settings.deadline()));
         return future;
     }
 
@@ -199,24 +199,24 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     public CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term) {
         var id = nextId();
         var future = new CompletableFuture<Outcome.Change>();
-        var body = new Pending.Body.OfChange(change, id.encoded(), term, future);
-        proposals.submit(id.sequence(), new Pending(body, settings.deadline()));
+        var body = new PendingProposal.Body.OfChange(change, id.encoded(), term, future);
+        tracker.submit(id.sequence(), new PendingProposal(body, settings.deadline()));
         return future;
     }
 
     @Override
-    public CompletableFuture<Outcome.ReadPoint> readPoint() {
-        return readPoints.next();
+    public CompletableFuture<Outcome.ReadIndex> readIndex() {
+        return reads.next();
     }
 
     @Override
     public boolean hasCaughtUp() {
-        return readPoints.wasAnyConfirmed();
+        return reads.wasAnyConfirmed();
     }
 
     @Override
-    public CompletableFuture<Optional<Refusal>> transferLeadership(MemberId to) {
-        return leadership.transfer(to, answers, settings.requestTimeout());
+    public CompletableFuture<Optional<RaftRefusal>> transferLeadership(MemberId to) {
+        return leaderTracker.transfer(to, completions, settings.requestTimeout());
     }
 
     @Override
@@ -225,19 +225,19 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     @Override
-    public Status status() {
-        var engine = leadership.consensus();
-        return engine == null ? Images.notStarted(settings.self(), recovered) : engine.status();
+    public RaftStatus status() {
+        var engine = leaderTracker.consensus();
+        return engine == null ? SnapshotConversions.notStarted(settings.self(), recovered) : engine.status();
     }
 
     @Override
-    public Upkeep upkeep() {
-        return upkeep;
+    public Maintenance maintenance() {
+        return maintenance;
     }
 
     @Override
     public void onV2(V2Listener listener) {
-        v2News.listen(listener);
+        v2Events.listen(listener);
     }
 
     @Override
@@ -246,14 +246,14 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     }
 
     @Override
-    public boolean isQuick(Entry entry) {
+    public boolean isQuick(RaftEntry entry) {
         return entry.kind() == EntryKind.COMMAND
                 && CommandCodec.isPut(entry.data())
-                && !keeper.isCommitDue(entry.index());
+                && !commits.isCommitDue(entry.index());
     }
 
     @Override
-    public void apply(Entry entry) {
+    public void apply(RaftEntry entry) {
         if (entry.kind() == EntryKind.COMMAND) {
             applyCommand(entry);
         }
@@ -263,72 +263,72 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
     /**
  * {@link #applied} refers to the previous entry until this one is done.
  */
-    private void applyCommand(Entry entry) {
-        var proposal = Proposals.decode(entry);
-        var told = proposals.roomOf(proposal.id());
+    private void applyCommand(RaftEntry entry) {
+        var proposal = ProposalTracker.decode(entry);
+        var budget = tracker.budgetOf(proposal.id());
         var command = proposal.command();
-        var result = applying.timed(() -> state.get().apply(command, entry.term(), told));
-        v2News.note(result);
+        var result = applyMetrics.timed(() -> state.get().apply(command, entry.term(), budget));
+        v2Events.add(result);
         if (command instanceof Command.LogIn login) {
             logins.accept(login);
         }
-        upkeep.cut(command, entry.index()).ifPresent(batch::add);
-        if (proposals.applied(proposal.id()) instanceof Pending.Body.OfCommand(_, _, var future)) {
+        maintenance.checkpoint(command, entry.index()).ifPresent(batch::add);
+        if (tracker.applied(proposal.id()) instanceof PendingProposal.Body.OfCommand(_, _, var future)) {
             var outcome = new Outcome.Applied(result, entry.index(), entry.term());
             batch.add(() -> future.complete(outcome));
         }
     }
 
     @Override
-    public void changeMembership(Entry entry, AppliedChange change, Membership after) {
+    public void changeMembership(RaftEntry entry, AppliedChange change, Membership after) {
         applied = new AppliedState(entry.position(), after);
         if (change.refusal().isEmpty()) {
-            state.get().membersAre(Images.places(after));
+            state.get().setMembers(SnapshotConversions.members(after));
             state.get()
                     .countMembershipChange(
                             change.change() instanceof MembershipChange.Remove ? 2 : 1);
         }
-        proposals.changed(change, after).ifPresent(batch::add);
+        tracker.changed(change, after).ifPresent(batch::add);
     }
 
     @Override
     public void endOfBatch() {
         state.publish(applied.index());
-        v2News.tell();
+        v2Events.publish();
         if (!batch.isEmpty()) {
-            applying.answered(batch.size());
-            answers.giveAll(List.copyOf(batch));
+            applyMetrics.completed(batch.size());
+            completions.executeAll(List.copyOf(batch));
             batch.clear();
         }
-        readPoints.appliedUpTo(applied.index());
-        if (keeper.isCommitDue(applied.index())) {
+        reads.appliedUpTo(applied.index());
+        if (commits.isCommitDue(applied.index())) {
             commit();
         }
     }
 
     @Override
     public long durableIndex() {
-        return keeper.durableIndex();
+        return commits.durableIndex();
     }
 
     @Override
-    public SnapshotReader capture() {
-        return Images.reader(new SnapshotMark(applied.position(), applied.membership()), image());
+    public RaftSnapshotReader capture() {
+        return SnapshotConversions.reader(new RaftSnapshotMeta(applied.position(), applied.membership()), snapshot());
     }
 
-    ImageReader image() {
+    StateSnapshotReader snapshot() {
         state.get().save();
-        return applying.timed(keeper.storage().image(Images.mark(applied)));
+        return applyMetrics.timed(commits.storage().snapshot(SnapshotConversions.mark(applied)));
     }
 
     @Override
-    public SnapshotWriter receive(SnapshotMark mark) throws IOException {
-        return Images.writer(mark, keeper.storage(), applying.reception(this::install));
+    public RaftSnapshotWriter receive(RaftSnapshotMeta mark) throws IOException {
+        return SnapshotConversions.writer(mark, commits.storage(), applyMetrics.receiver(this::install));
     }
 
     @Override
     public void roleChanged(RoleChange change) {
-        leadership.changed(change);
+        leaderTracker.changed(change);
         timer.wake();
     }
 
@@ -347,24 +347,24 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
         }
         closed = true;
         timer.close();
-        upkeep.close();
-        proposals.close();
-        readPoints.close();
-        answers.close();
+        maintenance.close();
+        tracker.close();
+        reads.close();
+        completions.close();
         if (halfApplied) {
-            keeper.abandon();
+            commits.abandon();
         } else {
             commit();
-            keeper.close();
+            commits.close();
         }
     }
 
     /**
  * Flushes in the middle of a large command.
  */
-    private void writePart(Unfinished command) {
+    private void writePart(UnfinishedChange command) {
         state.get().save();
-        keeper.storage().commitPart(Images.mark(applied), command);
+        commits.storage().commitPart(SnapshotConversions.mark(applied), command);
     }
 
     /**
@@ -372,7 +372,7 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
  */
     void commit() {
         state.get().save();
-        keeper.commit(Images.mark(applied));
+        commits.commit(SnapshotConversions.mark(applied));
     }
 
     /**
@@ -380,23 +380,23 @@ public final class LocalReplica implements Replica, StateMachine, AutoCloseable 
  */
     void shrink() {
         state.get().save();
-        keeper.storage().shrink(Images.mark(applied));
+        commits.storage().shrink(SnapshotConversions.mark(applied));
     }
 
     /** Apply thread, while nothing is applied. */
-    private void install(SnapshotMark mark, Storage next) {
-        var image = state.get().successor(next);
+    private void install(RaftSnapshotMeta mark, Storage next) {
+        var snapshot = state.get().successor(next);
         applied = new AppliedState(mark.position(), mark.membership());
-        image.membersAre(Images.places(applied.membership()));
-        image.publish(applied.index());
-        state.replace(image);
-        keeper.replace(next);
-        v2News.replaced();
-        readPoints.appliedUpTo(applied.index());
+        snapshot.setMembers(SnapshotConversions.members(applied.membership()));
+        snapshot.publish(applied.index());
+        state.replace(snapshot);
+        commits.replace(next);
+        v2Events.replaced();
+        reads.appliedUpTo(applied.index());
     }
 
     private Outcome refused(Rejection rejection) {
-        return new Outcome.Applied(new Result.Refused(rejection), state.appliedIndex(), 0);
+        return new Outcome.Applied(new ApplyResult.Refused(rejection), state.appliedIndex(), 0);
     }
 
     private ProposalId nextId() {

@@ -3,22 +3,22 @@ package turtlelab.node.replica;
 import java.util.Optional;
 import turtlelab.node.consensus.ChangeRefusal;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.state.Result;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.state.ApplyResult;
 
 /**
  * The outcome of a proposed command, as known to the caller.
  */
 public sealed interface Outcome {
     /**
- * Committed and applied on this member. The result may be a {@link Result.Refused}.
+ * Committed and applied on this member. The result may be a {@link ApplyResult.Refused}.
  */
-    record Applied(Result result, long index, long term) implements Outcome {}
+    record Applied(ApplyResult result, long index, long term) implements Outcome {}
 
     /**
  * It is in no log and never will be: safe to retry.
  */
-    record NotApplied(Refusal reason) implements Outcome {}
+    record NotApplied(RaftRefusal reason) implements Outcome {}
 
     /**
  * The deadline passed: it may or may not be applied. The caller must check before retrying.
@@ -40,9 +40,9 @@ public sealed interface Outcome {
     sealed interface Change {
         record Changed(Membership membership) implements Change {}
 
-        record DidNotFit(ChangeRefusal refusal) implements Change {}
+        record Rejected(ChangeRefusal refusal) implements Change {}
 
-        record NotApplied(Refusal reason) implements Change {}
+        record NotApplied(RaftRefusal reason) implements Change {}
 
         record Unknown(Reason reason) implements Change {}
     }
@@ -50,7 +50,7 @@ public sealed interface Outcome {
     /**
  * The outcome of a ReadIndex request; confirmed when the local state is recent enough.
  */
-    record ReadPoint(Optional<Refusal> refusal, boolean timedOut) {
+    record ReadIndex(Optional<RaftRefusal> refusal, boolean timedOut) {
         public boolean confirmed() {
             return refusal.isEmpty() && !timedOut;
         }

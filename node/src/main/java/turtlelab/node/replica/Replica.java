@@ -5,10 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Status;
-import turtlelab.node.replica.upkeep.Upkeep;
-import turtlelab.node.state.AnswerRoom;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.replica.upkeep.Maintenance;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.StateView;
 
@@ -22,14 +22,14 @@ public interface Replica {
 
     /** Proposes a command and waits until this member has applied it. */
     default CompletableFuture<Outcome> execute(Command command) {
-        return execute(command, AnswerRoom.ALONE);
+        return execute(command, ResponseBudget.UNLIMITED);
     }
 
     /**
  * As {@link #execute(Command)}.
- * @param room the memory budget for the response; used on the apply thread
+ * @param budget the memory budget for the response; used on the apply thread
  */
-    CompletableFuture<Outcome> execute(Command command, AnswerRoom room);
+    CompletableFuture<Outcome> execute(Command command, ResponseBudget budget);
 
     /** Proposes a membership change and waits until this member has applied it. */
     default CompletableFuture<Outcome.Change> change(MembershipChange change) {
@@ -42,12 +42,12 @@ public interface Replica {
     CompletableFuture<Outcome.Change> changeInTerm(MembershipChange change, long term);
 
     /** Waits until local state is at least as new as everything acknowledged before this call. */
-    CompletableFuture<Outcome.ReadPoint> readPoint();
+    CompletableFuture<Outcome.ReadIndex> readIndex();
 
     /**
  * Transfers leadership; completes with empty on success. Leader only.
  */
-    CompletableFuture<Optional<Refusal>> transferLeadership(MemberId to);
+    CompletableFuture<Optional<RaftRefusal>> transferLeadership(MemberId to);
 
     /** Applied state, readable from any thread without locks; reads see whole batches only. */
     StateView state();
@@ -55,9 +55,9 @@ public interface Replica {
     /**
  * Adds a listener for newly readable state. It runs on the apply thread and must not block.
  */
-    void onPublication(Runnable bell);
+    void onPublication(Runnable listener);
 
-    Status status();
+    RaftStatus status();
 
     /**
  * Whether this member has caught up since it started. Until then it may not know that authentication is enabled.
@@ -67,7 +67,7 @@ public interface Replica {
     /**
  * Maintenance of this member's own copy of the state.
  */
-    Upkeep upkeep();
+    Maintenance maintenance();
 
     /**
  * Adds a listener for changes of the v2 tree.

@@ -1,7 +1,7 @@
 package turtlelab.node.replica;
 
-import turtlelab.node.base.Durations;
-import turtlelab.node.replica.upkeep.ImageFigures;
+import turtlelab.node.base.DurationHistogram;
+import turtlelab.node.replica.upkeep.SnapshotTimings;
 
 /**
  * Counters since startup, for {@code /metrics}.
@@ -15,18 +15,18 @@ public record ReplicaMetrics(
         long pending,
         long failed,
         long leaderChanges,
-        Durations commits,
-        Durations syncs,
+        DurationHistogram commits,
+        DurationHistogram syncs,
         Applying applying,
         Reads reads) {
     /**
  * Apply statistics.
- * @param answered entries that a local caller waited for
+ * @param completed entries that a local caller waited for
  * @param slow entries that took longer than 100 ms
  * @param installing whether a leader's snapshot is being installed
- * @param images metrics of sent and received snapshots
+ * @param snapshots metrics of sent and received snapshots
  */
-    public record Applying(long answered, long slow, boolean installing, ImageFigures images) {}
+    public record Applying(long completed, long slow, boolean installing, SnapshotTimings snapshots) {}
 
     /**
  * Unsuccessful ReadIndex requests.

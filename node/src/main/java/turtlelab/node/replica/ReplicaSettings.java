@@ -4,9 +4,9 @@ import java.time.Duration;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.FatalHandler;
-import turtlelab.node.replica.upkeep.SpaceGuard;
+import turtlelab.node.replica.upkeep.QuotaMonitor;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.kv.index.KeyMemory;
 
@@ -23,7 +23,7 @@ public record ReplicaSettings(
         Duration electionTimeout,
         long quotaBytes,
         int maxCommandBytes,
-        Time time,
+        TimeSource time,
         FatalHandler fatal) {
     /** The largest command in bytes, as etcd's default {@code --max-request-bytes}. */
     public static final int MAX_COMMAND_BYTES = 1536 * 1024;
@@ -31,7 +31,7 @@ public record ReplicaSettings(
     /**
  * The largest entry that members accept from each other, regardless of flags and heap size.
  */
-    public static final int LONGEST_ENTRY = 15 << 20;
+    public static final int MAX_ENTRY_BYTES = 15 << 20;
 
     /**
  * Requests in flight; more are rejected as overload.
@@ -46,10 +46,10 @@ public record ReplicaSettings(
     /**
  * The bytes of keys and values that one response may hold.
  */
-    static final long MOST_ANSWER_BYTES = HeapShares.ONE_ANSWER;
+    static final long MAX_RESPONSE_BYTES = HeapShares.MAX_RESPONSE;
 
-    private static final KeyMemory MOST_KEY_MEMORY =
-            new KeyMemory(HeapShares.KEYS, HeapShares.KEYS_OUTSIDE);
+    private static final KeyMemory MAX_KEY_MEMORY =
+            new KeyMemory(HeapShares.KEYS, HeapShares.OFF_HEAP_KEYS);
 
     /** With etcd's default for the size of a command. */
     public ReplicaSettings(
@@ -57,14 +57,14 @@ public record ReplicaSettings(
             ClusterId cluster,
             Duration electionTimeout,
             long quotaBytes,
-            Time time,
+            TimeSource time,
             FatalHandler fatal) {
         this(self, cluster, electionTimeout, quotaBytes, MAX_COMMAND_BYTES, time, fatal);
     }
 
     /** The largest command that {@code --max-request-bytes} may allow here. */
-    public static int mostCommandBytes() {
-        return Math.toIntExact(Math.min(HeapShares.REQUESTS, LONGEST_ENTRY));
+    public static int commandBytesCeiling() {
+        return Math.toIntExact(Math.min(HeapShares.REQUESTS, MAX_ENTRY_BYTES));
     }
 
     /** How long a request may take. */
@@ -78,14 +78,14 @@ public record ReplicaSettings(
     }
 
     /** As in etcd, a small {@code --max-request-bytes} does not narrow the v2 API. */
-    int mostBytesOf(Command command) {
+    int maxBytesOf(Command command) {
         return command instanceof Command.V2 || command instanceof Command.V2Auth
-                ? Math.max(maxCommandBytes, Math.min(MAX_COMMAND_BYTES, mostCommandBytes()))
+                ? Math.max(maxCommandBytes, Math.min(MAX_COMMAND_BYTES, commandBytesCeiling()))
                 : maxCommandBytes;
     }
 
-    SpaceGuard.Limits limits() {
-        return new SpaceGuard.Limits(quotaBytes, MOST_KEY_MEMORY);
+    QuotaMonitor.Limits limits() {
+        return new QuotaMonitor.Limits(quotaBytes, MAX_KEY_MEMORY);
     }
 
     /**

@@ -10,7 +10,7 @@ public interface V2Listener {
     /**
  * These results are now visible to readers. They are in log order and include errors.
  */
-    void happened(List<V2Result> answers);
+    void onResults(List<V2Result> results);
 
     /**
  * A leader's snapshot replaced the tree; the events in between were not reported.

@@ -10,8 +10,8 @@ import java.nio.file.Path;
 import java.util.List;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltFile;
-import turtlelab.node.storage.ImageFormat;
-import turtlelab.node.storage.ImageSink;
+import turtlelab.node.storage.StateSnapshotFormat;
+import turtlelab.node.storage.StateSnapshotSink;
 
 /**
  * A file that can be restored: a snapshot of turtled or etcd, or the database of a stopped etcd. Opening validates all of it, so a damaged file is rejected before use.
@@ -19,64 +19,64 @@ import turtlelab.node.storage.ImageSink;
 public final class SnapshotFile implements Closeable {
     private final Path path;
     private final FileChannel channel;
-    private final Form form;
-    private final Inventory inventory;
+    private final SnapshotContent content;
+    private final SnapshotSummary summary;
 
-    private SnapshotFile(Path path, FileChannel channel, Form form) throws IOException {
+    private SnapshotFile(Path path, FileChannel channel, SnapshotContent content) throws IOException {
         this.path = path;
         this.channel = channel;
-        this.form = form;
-        this.inventory = form.check();
+        this.content = content;
+        this.summary = content.check();
     }
 
     /**
  * Thrown when a file is damaged or not a snapshot. The message is user-facing.
  */
-    public static final class Refused extends IOException {
+    public static final class InvalidSnapshotException extends IOException {
         private static final long serialVersionUID = 1;
 
-        Refused(String message) {
+        InvalidSnapshotException(String message) {
             super(message);
         }
     }
 
     /**
  * Opens and fully validates a file.
- * @throws Refused if it is damaged
+ * @throws InvalidSnapshotException if it is damaged
  */
-    public static SnapshotFile open(Path path, Checksum checksum) throws IOException {
+    public static SnapshotFile open(Path path, ChecksumPolicy checksum) throws IOException {
         var channel = channel(path);
         try {
-            var source = new Source(channel, channel.size());
-            var isImage = isImage(source.bytes(0, ForeignFile.FRONT));
+            var snapshotBytes = new SnapshotBytes(channel, channel.size());
+            var isLegacy = isLegacy(snapshotBytes.bytes(0, FileTypeDetector.HEADER_BYTES));
             return checksum.checkDuring(
-                    source, () -> new SnapshotFile(path, channel, form(source, isImage)));
+                    snapshotBytes, () -> new SnapshotFile(path, channel, content(snapshotBytes, isLegacy)));
         } catch (IOException e) {
             channel.close();
-            throw refusal(path, e);
+            throw invalid(path, e);
         }
     }
 
-    public Inventory inventory() {
-        return inventory;
+    public SnapshotSummary summary() {
+        return summary;
     }
 
     /**
  * The warnings to show on restore.
  */
     public List<String> warnings() {
-        return inventory.warnings().stream().map(it -> path + ": " + it).toList();
+        return summary.warnings().stream().map(it -> path + ": " + it).toList();
     }
 
     /**
  * Sends the state's tables to the sink.
- * @throws Refused if the file has changed since it was opened
+ * @throws InvalidSnapshotException if the file has changed since it was opened
  */
-    public void read(ImageSink sink) throws IOException {
+    public void read(StateSnapshotSink sink) throws IOException {
         try {
-            form.read(sink);
+            content.read(sink);
         } catch (IOException e) {
-            throw refusal(path, e);
+            throw invalid(path, e);
         }
     }
 
@@ -87,7 +87,7 @@ public final class SnapshotFile implements Closeable {
 
     private static FileChannel channel(Path path) throws IOException {
         if (Files.isDirectory(path)) {
-            throw new Refused(
+            throw new InvalidSnapshotException(
                     path
                             + " is a folder: name a snapshot, or the member/snap/db of a stopped"
                             + " etcd");
@@ -95,29 +95,29 @@ public final class SnapshotFile implements Closeable {
         try {
             return FileChannel.open(path);
         } catch (NoSuchFileException _) {
-            throw new Refused("stat " + path + ": no such file or directory");
+            throw new InvalidSnapshotException("stat " + path + ": no such file or directory");
         } catch (AccessDeniedException _) {
-            throw new Refused("open " + path + ": permission denied");
+            throw new InvalidSnapshotException("open " + path + ": permission denied");
         }
     }
 
     /**
  * False for a bbolt database; throws for any other format.
  */
-    private static boolean isImage(Bytes front) throws IOException {
-        if (!ImageFormat.beginsWith(front) && !BoltFile.beginsWith(front)) {
-            throw new IOException(ForeignFile.what(front));
+    private static boolean isLegacy(Bytes header) throws IOException {
+        if (!StateSnapshotFormat.beginsWith(header) && !BoltFile.hasMagic(header)) {
+            throw new IOException(FileTypeDetector.describe(header));
         }
-        return ImageFormat.beginsWith(front);
+        return StateSnapshotFormat.beginsWith(header);
     }
 
-    private static Form form(Source source, boolean isImage) throws IOException {
-        return isImage
-                ? new ImageForm(source)
-                : new DatabaseForm(BoltFile.open(source.channel()), !source.hasChecksum());
+    private static SnapshotContent content(SnapshotBytes snapshotBytes, boolean isLegacy) throws IOException {
+        return isLegacy
+                ? new LegacySnapshot(snapshotBytes)
+                : new BoltSnapshot(BoltFile.open(snapshotBytes.channel()), !snapshotBytes.hasChecksum());
     }
 
-    private static Refused refusal(Path path, IOException why) {
-        return why instanceof Refused whole ? whole : new Refused(path + ": " + why.getMessage());
+    private static InvalidSnapshotException invalid(Path path, IOException cause) {
+        return cause instanceof InvalidSnapshotException known ? known : new InvalidSnapshotException(path + ": " + cause.getMessage());
     }
 }

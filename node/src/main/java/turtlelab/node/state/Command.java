@@ -5,7 +5,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.AccountChange;
-import turtlelab.node.state.auth.Asker;
+import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
@@ -77,15 +77,15 @@ public sealed interface Command {
     /**
  * Distributes a token's digest to every member. Changes no state.
  */
-    record LogIn(Bytes digest, Asker asker) implements Command {}
+    record LogIn(Bytes digest, AuthInfo authInfo) implements Command {}
 
     /**
  * A command with its user; all others are anonymous. It is authorized when it is applied.
  */
-    record Asked(Asker asker, Command command) implements Command {}
+    record Authenticated(AuthInfo authInfo, Command command) implements Command {}
 
     /** Wraps a command with the user who sent it. An anonymous command stays as it is. */
-    static Command sentBy(Asker user, Command command) {
-        return user.proof() == Asker.Proof.NONE ? command : new Asked(user, command);
+    static Command sentBy(AuthInfo user, Command command) {
+        return user.method() == AuthInfo.Method.NONE ? command : new Authenticated(user, command);
     }
 }

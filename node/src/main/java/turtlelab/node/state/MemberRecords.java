@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.storage.Table;
+import turtlelab.node.storage.StorageTable;
 
 /**
  * A store of the members' published attributes, their Raft configuration and the cluster version. Apply thread only; {@link #table} is immutable and may be shared.
@@ -20,7 +20,7 @@ public final class MemberRecords {
 
     private static final Bytes VERSION = Bytes.utf8("clusterVersion");
 
-    private final Table table;
+    private final StorageTable table;
     private final TreeMap<MemberId, Attributes> published = new TreeMap<>();
     private String clusterVersion = UNDECIDED;
     private MemberTable current = new MemberTable(new TreeMap<>());
@@ -28,13 +28,13 @@ public final class MemberRecords {
     /**
  * A member's Raft configuration.
  */
-    public record Place(MemberId id, List<String> peerUrls, boolean learner) {}
+    public record RaftMember(MemberId id, List<String> peerUrls, boolean learner) {}
 
     private record Attributes(String name, List<String> clientUrls) {
         static final Attributes NONE = new Attributes("", List.of());
     }
 
-    MemberRecords(Table table) {
+    MemberRecords(StorageTable table) {
         this.table = table;
         for (var entries = table.from(Bytes.EMPTY); entries.next(); ) {
             if (entries.key().equals(VERSION)) {
@@ -49,10 +49,10 @@ public final class MemberRecords {
     /**
  * Sets the members, and drops the attributes of all others.
  */
-    void areAt(Collection<Place> places) {
+    void setMembers(Collection<RaftMember> raftMembers) {
         var members = new TreeMap<MemberId, MemberTable.MemberInfo>();
-        for (var place : places) {
-            members.put(place.id(), info(place));
+        for (var member : raftMembers) {
+            members.put(member.id(), info(member));
         }
         for (var id : List.copyOf(published.keySet())) {
             if (!members.containsKey(id)) {
@@ -76,8 +76,8 @@ public final class MemberRecords {
         published.put(id, attributes);
         table.put(key(id), encode(attributes));
         var members = new TreeMap<>(current.members());
-        var place = new Place(id, known.get().peerUrls(), known.get().learner());
-        members.put(id, info(place));
+        var member = new RaftMember(id, known.get().peerUrls(), known.get().learner());
+        members.put(id, info(member));
         current = new MemberTable(members);
         return true;
     }
@@ -95,14 +95,14 @@ public final class MemberRecords {
         return current;
     }
 
-    private MemberTable.MemberInfo info(Place place) {
-        var attributes = published.getOrDefault(place.id(), Attributes.NONE);
+    private MemberTable.MemberInfo info(RaftMember member) {
+        var attributes = published.getOrDefault(member.id(), Attributes.NONE);
         return new MemberTable.MemberInfo(
-                place.id(),
+                member.id(),
                 attributes.name,
-                place.peerUrls(),
+                member.peerUrls(),
                 attributes.clientUrls,
-                place.learner());
+                member.learner());
     }
 
     private static Bytes key(MemberId id) {

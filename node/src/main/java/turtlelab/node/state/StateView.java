@@ -3,7 +3,7 @@ package turtlelab.node.state;
 import java.util.List;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.Accounts;
-import turtlelab.node.state.auth.Rights;
+import turtlelab.node.state.auth.Authorizer;
 import turtlelab.node.state.kv.KvView;
 import turtlelab.node.state.lease.LeaseView;
 import turtlelab.node.state.v2.V2View;
@@ -23,8 +23,8 @@ public interface StateView {
     /**
  * The authorizer for the current accounts.
  */
-    default Rights rights() {
-        return new Rights(accounts(), leases());
+    default Authorizer authorizer() {
+        return new Authorizer(accounts(), leases());
     }
 
     V2View v2();

@@ -13,22 +13,22 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.HeapShares;
 import turtlelab.node.storage.files.ChunkFile;
 import turtlelab.node.storage.files.DiskFolder;
-import turtlelab.node.storage.files.RawBytes;
+import turtlelab.node.storage.files.ByteArrayType;
 import turtlelab.node.storage.files.StateFolder;
 
 /**
- * Named ordered tables in one MVStore file, holding state only, never the log. <p>Auto-commit is off, by time and by memory: either would split a batch from its applied index. {@link #commit} writes all tables and the {@link Mark} atomically and survives a kill; {@link #sync} makes the last commit survive a power loss. Space that the last synced commit needs is never overwritten ({@link SyncPins}), so recovery finds that commit or a newer one. A change too large for memory is flushed in parts ({@link #commitPart}), which are rolled back on open unless their commit followed. <p>Threads: the apply thread changes and commits tables; one other thread calls {@code sync}; readers take a {@link #pin}, which also keeps a {@link #retire retired} file open for them.
+ * Named ordered tables in one MVStore file, holding state only, never the log. <p>Auto-commit is off, by time and by memory: either would split a batch from its applied index. {@link #commit} writes all tables and the {@link SnapshotMetadata} atomically and survives a kill; {@link #sync} makes the last commit survive a power loss. Space that the last synced commit needs is never overwritten ({@link SyncPins}), so recovery finds that commit or a newer one. A change too large for memory is flushed in parts ({@link #commitPart}), which are rolled back on open unless their commit followed. <p>Threads: the apply thread changes and commits tables; one other thread calls {@code sync}; readers take a {@link #pin}, which also keeps a {@link #retire retired} file open for them.
  */
 public final class Storage implements AutoCloseable {
     /** Name prefix of the tables that belong to the storage itself. */
-    static final String OWN = "storage.";
+    static final String INTERNAL_PREFIX = "storage.";
 
     private static final String FORMAT = "1";
     private static final Bytes FORMAT_KEY = Bytes.utf8("format");
-    private static final Bytes MARK_KEY = Bytes.utf8("mark");
+    private static final Bytes METADATA_KEY = Bytes.utf8("mark");
     private static final Bytes UNFINISHED_KEY = Bytes.utf8("unfinished");
     private static final Bytes PROVENANCE_KEY = Bytes.utf8("provenance");
-    private static final int FEWEST_PAGES_MB = 1;
+    private static final int MIN_CACHE_MB = 1;
     private static final int FILL_RATE_PERCENT = 60;
     private static final int NEARLY_FULL_PERCENT = 95;
     private static final int REWRITE_STEP_BYTES = 1 << 20;
@@ -37,31 +37,31 @@ public final class Storage implements AutoCloseable {
     /**
  * MVStore requires a time limit for shrinking; {@link ChunkFile} ignores it.
  */
-    private static final int WITHOUT_A_CLOCK = 0;
+    private static final int UNUSED_TIME_LIMIT = 0;
 
     private static final int CLOSED = Integer.MIN_VALUE / 2;
 
-    private final @Nullable Place place;
+    private final @Nullable StorageLocation location;
     private final MVStore store;
-    private final Table own;
+    private final StorageTable metaTable;
     private final SyncPins syncPins;
     private volatile long liveBytes;
     private volatile Optional<Provenance> provenance;
     private final AtomicInteger users = new AtomicInteger(1);
 
-    private Storage(@Nullable Place place, MVStore store, Mark found) {
-        this.place = place;
+    private Storage(@Nullable StorageLocation location, MVStore store, SnapshotMetadata found) {
+        this.location = location;
         this.store = store;
         store.setVersionsToKeep(0);
-        this.own = new Table(open(store, OWN + "meta"));
-        this.provenance = Optional.ofNullable(own.get(PROVENANCE_KEY)).map(Provenance::decoded);
+        this.metaTable = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
+        this.provenance = Optional.ofNullable(metaTable.get(PROVENANCE_KEY)).map(Provenance::decoded);
         this.syncPins = new SyncPins(store, found);
         this.liveBytes = size().inUse();
     }
 
     /**
  * Opens or creates the file (mode 0600), and deletes leftovers of interrupted snapshot transfers.
- * @throws StorageFailure if it is damaged, in use, or of another format
+ * @throws StorageException if it is damaged, in use, or of another format
  */
     public static Storage open(Path file) throws IOException {
         var folder = Objects.requireNonNull(file.toAbsolutePath().getParent());
@@ -70,34 +70,34 @@ public final class Storage implements AutoCloseable {
 
     /** The same in any folder. */
     public static Storage open(StateFolder folder, String name) throws IOException {
-        var place = new Place(folder, name);
-        place.discardLeftovers();
-        return open(place);
+        var location = new StorageLocation(folder, name);
+        location.discardLeftovers();
+        return open(location);
     }
 
-    static Storage open(Place place) throws IOException {
-        return open(place, HeapShares.PAGES_MB);
+    static Storage open(StorageLocation location) throws IOException {
+        return open(location, HeapShares.PAGES_MB);
     }
 
     /**
  * Opens with a minimal page cache, since the storage being replaced still has its own.
  */
-    static Storage openToFill(Place place) throws IOException {
-        return open(place, FEWEST_PAGES_MB);
+    static Storage openToFill(StorageLocation location) throws IOException {
+        return open(location, MIN_CACHE_MB);
     }
 
-    private static Storage open(Place place, int pagesMegabytes) throws IOException {
-        var store = openStore(place, pagesMegabytes);
+    private static Storage open(StorageLocation location, int cacheMegabytes) throws IOException {
+        var store = openStore(location, cacheMegabytes);
         try {
-            var found = check(place, store);
+            var found = check(location, store);
             store.sync();
-            place.folder().sync();
-            var storage = new Storage(place, store, found);
+            location.folder().sync();
+            var storage = new Storage(location, store, found);
             storage.undoUnfinished();
             return storage;
         } catch (MVStoreException e) {
             store.closeImmediately();
-            throw StorageFailure.damaged(place.toString(), String.valueOf(e.getMessage()), e);
+            throw StorageException.damaged(location.toString(), String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             store.closeImmediately();
             throw e;
@@ -107,27 +107,27 @@ public final class Storage implements AutoCloseable {
     /** Without a file: for tests, and gone with the process. */
     public static Storage inMemory() {
         var store = new MVStore.Builder().autoCommitDisabled().open();
-        return new Storage(null, store, Mark.ORIGIN);
+        return new Storage(null, store, SnapshotMetadata.ORIGIN);
     }
 
     /**
  * The table of that name, created if absent.
  */
-    public Table table(String name) {
-        return new Table(open(store, name));
+    public StorageTable table(String name) {
+        return new StorageTable(open(store, name));
     }
 
     /**
  * The metadata of the last commit.
  */
-    public Mark mark() {
+    public SnapshotMetadata metadata() {
         return syncPins.committed();
     }
 
     /**
  * The metadata of the last commit that survives a power loss.
  */
-    public Mark durable() {
+    public SnapshotMetadata durable() {
         return syncPins.durable();
     }
 
@@ -138,7 +138,7 @@ public final class Storage implements AutoCloseable {
 
     /** Written by the next commit. */
     public void setProvenance(Provenance next) {
-        own.put(PROVENANCE_KEY, next.encoded());
+        metaTable.put(PROVENANCE_KEY, next.encoded());
         provenance = Optional.of(next);
     }
 
@@ -150,37 +150,37 @@ public final class Storage implements AutoCloseable {
     /**
  * Atomically writes all changes and the metadata. Apply thread.
  */
-    public void commit(Mark mark) {
-        own.remove(UNFINISHED_KEY);
-        note(mark);
+    public void commit(SnapshotMetadata metadata) {
+        metaTable.remove(UNFINISHED_KEY);
+        putMetadata(metadata);
         commitAsIs();
-        syncPins.committed(mark);
+        syncPins.committed(metadata);
     }
 
     /**
  * Flushes in the middle of a change that is too large for memory. After a crash the change is rolled back; to readers of the open file its parts look like any uncommitted data. The next {@link #commit} completes it. Apply thread.
  * @param before the metadata before this change
  */
-    public void commitPart(Mark before, Unfinished change) {
-        own.put(UNFINISHED_KEY, change.encoded());
-        note(before);
+    public void commitPart(SnapshotMetadata before, UnfinishedChange change) {
+        metaTable.put(UNFINISHED_KEY, change.encoded());
+        putMetadata(before);
         commitAsIs();
     }
 
-    private void note(Mark mark) {
-        own.put(FORMAT_KEY, Bytes.utf8(FORMAT));
-        own.put(MARK_KEY, mark.encoded());
+    private void putMetadata(SnapshotMetadata metadata) {
+        metaTable.put(FORMAT_KEY, Bytes.utf8(FORMAT));
+        metaTable.put(METADATA_KEY, metadata.encoded());
     }
 
     /**
  * Rolls back an incomplete change, in bounded memory.
  */
     private void undoUnfinished() {
-        var note = own.get(UNFINISHED_KEY);
+        var note = metaTable.get(UNFINISHED_KEY);
         if (note == null) {
             return;
         }
-        var change = Unfinished.decoded(note);
+        var change = UnfinishedChange.decoded(note);
         var table = table(change.table());
         for (var entries = table.from(change.from()); entries.next(); ) {
             table.remove(entries.key());
@@ -188,7 +188,7 @@ public final class Storage implements AutoCloseable {
                 commitAsIs();
             }
         }
-        own.remove(UNFINISHED_KEY);
+        metaTable.remove(UNFINISHED_KEY);
         commitAsIs();
     }
 
@@ -214,14 +214,14 @@ public final class Storage implements AutoCloseable {
      *
      * @return what is durable now
      */
-    public Mark sync() {
+    public SnapshotMetadata sync() {
         return syncPins.sync();
     }
 
     /**
  * Moves up to about 1 MiB of live pages out of sparse chunks, so that their space can be reused. The next commit writes them. Apply thread, between batches.
  */
-    public void tidy() {
+    public void compactChunks() {
         if (store.getFileStore() != null) {
             store.compact(FILL_RATE_PERCENT, REWRITE_STEP_BYTES);
         }
@@ -238,12 +238,12 @@ public final class Storage implements AutoCloseable {
 
     /**
  * Moves used space to the front of the file and truncates it. Apply thread.
- * @param mark the current metadata, since this also commits pending changes
+ * @param metadata the current metadata, since this also commits pending changes
  */
-    public void shrink(Mark mark) {
-        commit(mark);
+    public void shrink(SnapshotMetadata metadata) {
+        commit(metadata);
         if (store.getFileStore() != null) {
-            store.compactFile(WITHOUT_A_CLOCK);
+            store.compactFile(UNUSED_TIME_LIMIT);
         }
     }
 
@@ -263,28 +263,28 @@ public final class Storage implements AutoCloseable {
 
     /**
  * Lets a thread other than the apply thread read: the pages it may need stay on disk until it closes the pin. Hold it for one request only.
- * @throws StorageRetired if the storage is closed or replaced
+ * @throws StorageRetiredException if the storage is closed or replaced
  */
-    public Pin pin() {
-        if (!enter()) {
-            throw new StorageRetired();
+    public StoragePin pin() {
+        if (!retain()) {
+            throw new StorageRetiredException();
         }
-        return new Pin(this, store.registerVersionUsage());
+        return new StoragePin(this, store.registerVersionUsage());
     }
 
     /**
  * Commits and returns a snapshot of the tables, for another thread to stream. Apply thread, between batches.
  */
-    public ImageReader image(Mark mark) {
-        commit(mark);
-        return new ImageReader(pin()::close, mark, ImageReader.contents(this, store));
+    public StateSnapshotReader snapshot(SnapshotMetadata metadata) {
+        commit(metadata);
+        return new StateSnapshotReader(pin()::close, metadata, StateSnapshotReader.contents(this, store));
     }
 
     /**
  * Releases the storage without waiting. It closes after the last reader; uncommitted changes are lost.
  */
     public void retire() {
-        leave();
+        release();
     }
 
     /**
@@ -297,18 +297,18 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    @Nullable Place place() {
-        return place;
+    @Nullable StorageLocation location() {
+        return location;
     }
 
-    void leave(MVStore.TxCounter counter) {
+    void release(MVStore.TxCounter counter) {
         if (!store.isClosed()) {
             store.deregisterVersionUsage(counter);
         }
-        leave();
+        release();
     }
 
-    private boolean enter() {
+    private boolean retain() {
         while (true) {
             var count = users.get();
             if (count <= 0) {
@@ -320,7 +320,7 @@ public final class Storage implements AutoCloseable {
         }
     }
 
-    private void leave() {
+    private void release() {
         if (users.decrementAndGet() == 0) {
             close();
         }
@@ -330,16 +330,16 @@ public final class Storage implements AutoCloseable {
         return store.openMap(
                 name,
                 new MVMap.Builder<byte[], byte[]>()
-                        .keyType(RawBytes.TYPE)
-                        .valueType(RawBytes.TYPE));
+                        .keyType(ByteArrayType.TYPE)
+                        .valueType(ByteArrayType.TYPE));
     }
 
-    private static MVStore openStore(Place place, int pagesMegabytes) throws IOException {
+    private static MVStore openStore(StorageLocation location, int cacheMegabytes) throws IOException {
         try {
-            var file = place.folder().open(place.name());
+            var file = location.folder().open(location.name());
             try {
                 return new MVStore.Builder()
-                        .adoptFileStore(new ChunkFile(file, place.toString(), pagesMegabytes))
+                        .adoptFileStore(new ChunkFile(file, location.toString(), cacheMegabytes))
                         .autoCommitDisabled()
                         .autoCommitBufferSize(0)
                         .open();
@@ -347,27 +347,27 @@ public final class Storage implements AutoCloseable {
                 file.close();
                 throw e;
             }
-        } catch (StateFolder.FileInUse e) {
-            throw StorageFailure.inUse(place.toString(), e);
+        } catch (StateFolder.FileInUseException e) {
+            throw StorageException.inUse(location.toString(), e);
         } catch (RuntimeException e) {
-            throw StorageFailure.damaged(place.toString(), String.valueOf(e.getMessage()), e);
+            throw StorageException.damaged(location.toString(), String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static Mark check(Place place, MVStore store) throws StorageFailure {
-        var meta = new Table(open(store, OWN + "meta"));
+    private static SnapshotMetadata check(StorageLocation location, MVStore store) throws StorageException {
+        var meta = new StorageTable(open(store, INTERNAL_PREFIX + "meta"));
         var format = meta.get(FORMAT_KEY);
         if (format == null) {
-            return Mark.ORIGIN;
+            return SnapshotMetadata.ORIGIN;
         }
         if (!format.utf8().equals(FORMAT)) {
-            throw StorageFailure.foreign(place.toString(), format.utf8());
+            throw StorageException.unknownFormat(location.toString(), format.utf8());
         }
-        var mark = meta.get(MARK_KEY);
-        if (mark == null || !Mark.isDecodable(mark)) {
-            throw StorageFailure.damaged(
-                    place.toString(), "no applied index", new IllegalStateException());
+        var metadata = meta.get(METADATA_KEY);
+        if (metadata == null || !SnapshotMetadata.isDecodable(metadata)) {
+            throw StorageException.damaged(
+                    location.toString(), "no applied index", new IllegalStateException());
         }
-        return Mark.decoded(mark);
+        return SnapshotMetadata.decoded(metadata);
     }
 }

@@ -10,51 +10,51 @@ final class SyncPins {
     private final MVStore store;
     private Commit newest;
     private Commit durable;
-    private @Nullable Commit underWay;
+    private @Nullable Commit syncing;
 
-    SyncPins(MVStore store, Mark found) {
+    SyncPins(MVStore store, SnapshotMetadata found) {
         this.store = store;
         this.newest = new Commit(found, store.registerVersionUsage());
         this.durable = newest;
     }
 
-    synchronized Mark committed() {
-        return newest.mark;
+    synchronized SnapshotMetadata committed() {
+        return newest.metadata;
     }
 
-    synchronized Mark durable() {
-        return durable.mark;
+    synchronized SnapshotMetadata durable() {
+        return durable.metadata;
     }
 
-    synchronized void committed(Mark mark) {
+    synchronized void committed(SnapshotMetadata metadata) {
         var before = newest;
-        newest = new Commit(mark, store.registerVersionUsage());
+        newest = new Commit(metadata, store.registerVersionUsage());
         release(before);
     }
 
-    Mark sync() {
+    SnapshotMetadata sync() {
         var target = begin();
         store.sync();
         return done(target);
     }
 
     private synchronized Commit begin() {
-        underWay = newest;
+        syncing = newest;
         return newest;
     }
 
-    private synchronized Mark done(Commit target) {
+    private synchronized SnapshotMetadata done(Commit target) {
         var before = durable;
         durable = target;
-        underWay = null;
+        syncing = null;
         if (before != target) {
             release(before);
         }
-        return target.mark;
+        return target.metadata;
     }
 
     private void release(Commit commit) {
-        if (commit != newest && commit != durable && commit != underWay) {
+        if (commit != newest && commit != durable && commit != syncing) {
             store.deregisterVersionUsage(commit.counter);
         }
     }
@@ -63,11 +63,11 @@ final class SyncPins {
  * Compared by identity, since two commits may have the same metadata.
  */
     private static final class Commit {
-        private final Mark mark;
+        private final SnapshotMetadata metadata;
         private final MVStore.TxCounter counter;
 
-        Commit(Mark mark, MVStore.TxCounter counter) {
-            this.mark = mark;
+        Commit(SnapshotMetadata metadata, MVStore.TxCounter counter) {
+            this.metadata = metadata;
             this.counter = counter;
         }
     }

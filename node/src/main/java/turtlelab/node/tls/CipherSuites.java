@@ -46,8 +46,8 @@ public record CipherSuites(List<String> names) {
         return names.stream().filter(it -> !enabled.contains(it)).toList();
     }
 
-    String[] among(String[] usual) {
-        return Stream.of(usual)
+    String[] filter(String[] defaults) {
+        return Stream.of(defaults)
                 .filter(it -> names.isEmpty() || !it.contains("_WITH_") || names.contains(it))
                 .toArray(String[]::new);
     }

@@ -14,13 +14,13 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.join.tls.Holder;
-import turtlelab.join.tls.Mint;
-import turtlelab.join.tls.Papers;
+import turtlelab.join.tls.CertificateInfo;
+import turtlelab.join.tls.CertificateIssuer;
+import turtlelab.join.tls.CertifiedKey;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.join.tls.Trust;
-import turtlelab.join.tls.UnusableFile;
+import turtlelab.join.tls.CaTrustManager;
+import turtlelab.join.tls.TlsFileException;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
 
@@ -29,57 +29,57 @@ import turtlelab.node.base.UrlSet;
  */
 public final class PortTls {
     private static final Logger LOG = LoggerFactory.getLogger(PortTls.class);
-    private static final Duration SELF_MADE_LIFE = Duration.ofDays(365);
+    private static final Duration AUTO_TLS_VALIDITY = Duration.ofDays(365);
 
     /** Of a port without certificates. */
-    public static final PortTls NONE = new PortTls(TlsRules.NONE);
+    public static final PortTls NONE = new PortTls(PortTlsConfig.NONE);
 
-    private final TlsRules rules;
-    private final Trust trust;
+    private final PortTlsConfig config;
+    private final CaTrustManager trustManager;
     private List<String> stamps;
     private Tls current;
 
-    private PortTls(TlsRules rules) {
-        this.rules = rules;
-        this.trust = rules.files().trust(rules.selfMade(), rules.admittance());
+    private PortTls(PortTlsConfig config) {
+        this.config = config;
+        this.trustManager = config.files().trustManager(config.autoTls(), config.certPolicy());
         this.stamps = stamps();
         this.current = read();
     }
 
     /**
- * Reads all files, first generating auto-TLS ones for these URLs; throws {@link UnusableFile}.
+ * Reads all files, first generating auto-TLS ones for these URLs; throws {@link TlsFileException}.
  */
-    public static PortTls open(TlsRules rules, UrlSet urls) {
-        var _ = rules.admittance().revoked();
-        var files = rules.files();
-        if (rules.selfMade() && !areGood(files)) {
+    public static PortTls open(PortTlsConfig config, UrlSet urls) {
+        var _ = config.certPolicy().revoked();
+        var files = config.files();
+        if (config.autoTls() && !areValid(files)) {
             var hosts = urls.urls().stream().map(HttpUrl::bareHost).distinct().toList();
-            Mint.selfSigned(new Mint.Order("etcd", "", hosts, Instant.now().plus(SELF_MADE_LIFE)))
+            CertificateIssuer.selfSigned(new CertificateIssuer.Request("etcd", "", hosts, Instant.now().plus(AUTO_TLS_VALIDITY)))
                     .write(Path.of(files.certificate()), Path.of(files.key()));
         }
-        return new PortTls(rules);
+        return new PortTls(config);
     }
 
-    private static boolean areGood(TlsFiles files) {
+    private static boolean areValid(TlsFiles files) {
         try {
-            return files.papers().flatMap(PortTls::untimely).isEmpty();
-        } catch (UnusableFile _) {
+            return files.identity().flatMap(PortTls::validityError).isEmpty();
+        } catch (TlsFileException _) {
             return false;
         }
     }
 
-    private static Optional<String> untimely(Papers papers) {
-        return new Holder(papers.certificate()).untimely(Instant.now());
+    private static Optional<String> validityError(CertifiedKey key) {
+        return new CertificateInfo(key.certificate()).validityError(Instant.now());
     }
 
-    public boolean demandsCertificates() {
-        return rules.demandsCertificates();
+    public boolean requiresClientCert() {
+        return config.requiresClientCert();
     }
 
     /**
  * The current context, reloaded if the files have changed.
  */
-    public synchronized Tls now() {
+    public synchronized Tls current() {
         var seen = stamps();
         if (!seen.equals(stamps)) {
             stamps = seen;
@@ -87,8 +87,8 @@ public final class PortTls {
                 current = read();
                 LOG.info(
                         "reloaded the certificate in {} for new connections",
-                        rules.files().certificate());
-            } catch (UnusableFile e) {
+                        config.files().certificate());
+            } catch (TlsFileException e) {
                 LOG.warn("{}; the previous certificate stays in use", e.getMessage());
             }
         }
@@ -96,15 +96,15 @@ public final class PortTls {
     }
 
     private Tls read() {
-        var papers = rules.files().papers();
-        papers.flatMap(PortTls::untimely)
-                .ifPresent(it -> LOG.warn("{}: {}", rules.files().certificate(), it));
-        return new Tls(papers, trust);
+        var key = config.files().identity();
+        key.flatMap(PortTls::validityError)
+                .ifPresent(it -> LOG.warn("{}: {}", config.files().certificate(), it));
+        return new Tls(key, trustManager);
     }
 
     private List<String> stamps() {
-        var files = rules.files();
-        return files.hasPapers()
+        var files = config.files();
+        return files.hasIdentity()
                 ? List.of(stamp(files.certificate()), stamp(files.key()))
                 : List.of();
     }
@@ -123,13 +123,13 @@ public final class PortTls {
     /**
  * An engine for connecting to a peer, whose certificate must match the URL's host.
  */
-    public SSLEngine calling(HttpUrl url) {
-        var engine = now().context().createSSLEngine(url.bareHost(), url.port());
+    public SSLEngine clientEngine(HttpUrl url) {
+        var engine = current().context().createSSLEngine(url.bareHost(), url.port());
         engine.setUseClientMode(true);
         var parameters = engine.getSSLParameters();
         parameters.setEndpointIdentificationAlgorithm("HTTPS");
-        parameters.setCipherSuites(rules.suites().among(parameters.getCipherSuites()));
-        parameters.setProtocols(rules.versions().among(parameters.getProtocols()));
+        parameters.setCipherSuites(config.suites().filter(parameters.getCipherSuites()));
+        parameters.setProtocols(config.versions().filter(parameters.getProtocols()));
         engine.setSSLParameters(parameters);
         return engine;
     }
@@ -137,14 +137,14 @@ public final class PortTls {
     /**
  * ALPN prefers HTTP/1, which curl and browsers need; gRPC clients offer only h2.
  */
-    SSLEngine called() {
-        var engine = now().context().createSSLEngine();
+    SSLEngine serverEngine() {
+        var engine = current().context().createSSLEngine();
         engine.setUseClientMode(false);
         var parameters = engine.getSSLParameters();
         parameters.setApplicationProtocols(new String[] {"http/1.1", "h2"});
-        parameters.setNeedClientAuth(rules.demandsCertificates());
-        parameters.setCipherSuites(rules.suites().among(parameters.getCipherSuites()));
-        parameters.setProtocols(rules.versions().among(parameters.getProtocols()));
+        parameters.setNeedClientAuth(config.requiresClientCert());
+        parameters.setCipherSuites(config.suites().filter(parameters.getCipherSuites()));
+        parameters.setProtocols(config.versions().filter(parameters.getProtocols()));
         engine.setSSLParameters(parameters);
         return engine;
     }
@@ -152,21 +152,21 @@ public final class PortTls {
     /**
  * Validates a client after the handshake; returns its common name if that is used as the user.
  */
-    Optional<String> admit(SSLEngine engine, InetAddress from) throws SSLException {
-        if (!rules.demandsCertificates()) {
+    Optional<String> verifyClient(SSLEngine engine, InetAddress from) throws SSLException {
+        if (!config.requiresClientCert()) {
             return Optional.empty();
         }
         var chain =
                 Stream.of(engine.getSession().getPeerCertificates())
                         .map(X509Certificate.class::cast)
                         .toList();
-        var holder = new Holder(chain.getFirst());
+        var certificate = new CertificateInfo(chain.getFirst());
         try {
-            trust.review(chain);
-            rules.admittance().checkCaller(holder, from);
-        } catch (Trust.Refused e) {
+            trustManager.reverify(chain);
+            config.certPolicy().checkAddress(certificate, from);
+        } catch (CaTrustManager.RejectedException e) {
             throw new SSLException(e);
         }
-        return rules.namesUsers() ? Optional.of(holder.commonName()) : Optional.empty();
+        return config.clientCertAuth() ? Optional.of(certificate.commonName()) : Optional.empty();
     }
 }

@@ -9,21 +9,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Netty channel for an accepted TCP connection.
  */
-final class TcpChannel extends NioSocketChannel implements LineChannel {
-    private final Continuation continuation;
+final class TcpChannel extends NioSocketChannel implements AcceptedChannel {
+    private final PipelineHandoff handoff;
 
-    TcpChannel(@Nullable Channel server, Continuation continuation) {
-        super(server, continuation.socket());
-        this.continuation = continuation;
+    TcpChannel(@Nullable Channel server, PipelineHandoff handoff) {
+        super(server, handoff.socket());
+        this.handoff = handoff;
     }
 
     @Override
     protected SocketAddress remoteAddress0() {
-        return continuation.named(super.remoteAddress0());
+        return handoff.withUser(super.remoteAddress0());
     }
 
     @Override
-    public Line leave(ByteBuffer unread) {
-        return continuation.leave(pipeline(), unread);
+    public AcceptedConnection detach(ByteBuffer unread) {
+        return handoff.detach(pipeline(), unread);
     }
 }

@@ -29,7 +29,7 @@ public record TlsVersions(List<String> protocols) {
         return FLAG_VALUES.indexOf(value);
     }
 
-    String[] among(String[] enabled) {
+    String[] filter(String[] enabled) {
         return Stream.of(enabled).filter(protocols::contains).toArray(String[]::new);
     }
 }

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Netty channel for an accepted Unix socket connection. Netty's own class is final, so it could not pass the certificate's user to gRPC.
  */
-final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
-    private static final SocketAddress HERE =
+final class UnixChannel extends AbstractNioByteChannel implements AcceptedChannel {
+    private static final SocketAddress LOOPBACK =
             new InetSocketAddress(InetAddress.getLoopbackAddress(), 0);
 
-    private final Continuation continuation;
+    private final PipelineHandoff handoff;
     private final ChannelConfig config =
             new DefaultChannelConfig(this) {
                 // gRPC sets TCP keepalive on every connection, which would log a warning.
@@ -35,14 +35,14 @@ final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
                 }
             };
 
-    UnixChannel(@Nullable Channel server, Continuation continuation) {
-        super(server, continuation.socket());
-        this.continuation = continuation;
+    UnixChannel(@Nullable Channel server, PipelineHandoff handoff) {
+        super(server, handoff.socket());
+        this.handoff = handoff;
     }
 
     @Override
-    public Line leave(ByteBuffer unread) {
-        return continuation.leave(pipeline(), unread);
+    public AcceptedConnection detach(ByteBuffer unread) {
+        return handoff.detach(pipeline(), unread);
     }
 
     @Override
@@ -57,12 +57,12 @@ final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
 
     @Override
     protected SocketAddress localAddress0() {
-        return HERE;
+        return LOOPBACK;
     }
 
     @Override
     protected SocketAddress remoteAddress0() {
-        return continuation.named(HERE);
+        return handoff.withUser(LOOPBACK);
     }
 
     @Override
@@ -70,17 +70,17 @@ final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
         @SuppressWarnings("deprecation") // Netty has no other way to tell how much was asked for
         var allotted = unsafe().recvBufAllocHandle();
         allotted.attemptedBytesRead(into.writableBytes());
-        return into.writeBytes(continuation.socket(), into.writableBytes());
+        return into.writeBytes(handoff.socket(), into.writableBytes());
     }
 
     @Override
     protected int doWriteBytes(ByteBuf bytes) throws IOException {
-        return bytes.readBytes(continuation.socket(), bytes.readableBytes());
+        return bytes.readBytes(handoff.socket(), bytes.readableBytes());
     }
 
     @Override
     protected long doWriteFileRegion(FileRegion region) throws IOException {
-        return region.transferTo(continuation.socket(), region.transferred());
+        return region.transferTo(handoff.socket(), region.transferred());
     }
 
     /**
@@ -99,7 +99,7 @@ final class UnixChannel extends AbstractNioByteChannel implements LineChannel {
     @Override
     protected void doClose() throws Exception {
         super.doClose();
-        continuation.socket().close();
+        handoff.socket().close();
     }
 
     @Override

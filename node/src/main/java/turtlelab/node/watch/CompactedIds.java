@@ -7,7 +7,7 @@ import java.util.SequencedSet;
  * The IDs of a stream's watches that a compaction has canceled. As in etcd, they stay reserved until the client cancels them; otherwise a late cancel would hit a new watch. Some clients never cancel, so only the newest are kept. Watch thread only.
  */
 final class CompactedIds {
-    static final int MOST = 1024;
+    static final int MAX_IDS = 1024;
 
     private static final long BYTES_EACH = 80;
 
@@ -15,7 +15,7 @@ final class CompactedIds {
 
     void add(long id) {
         ids.add(id);
-        if (ids.size() > MOST) {
+        if (ids.size() > MAX_IDS) {
             ids.removeFirst();
         }
     }
@@ -33,7 +33,7 @@ final class CompactedIds {
     }
 
     /** About how much memory they take, in bytes. */
-    long weight() {
+    long estimatedSize() {
         return ids.size() * BYTES_EACH;
     }
 }

@@ -12,7 +12,7 @@ final class IntervalTree {
     private @Nullable Node root;
 
     private static final class Node {
-        private final Group group;
+        private final WatcherGroup group;
         private final int priority;
         private @Nullable Node left;
         private @Nullable Node right;
@@ -21,7 +21,7 @@ final class IntervalTree {
         private @Nullable Bytes greatestEnd;
 
         Node(KeyRange range) {
-            this.group = new Group(range);
+            this.group = new WatcherGroup(range);
             this.priority = scrambled(range.hashCode());
             this.greatestEnd = end(range);
         }
@@ -44,7 +44,7 @@ final class IntervalTree {
     }
 
     /** The range's group, made when there is none. */
-    Group groupOf(KeyRange range) {
+    WatcherGroup groupOf(KeyRange range) {
         for (var node = root; node != null; ) {
             var order = compare(range, node.group.range);
             if (order == 0) {
@@ -64,7 +64,7 @@ final class IntervalTree {
     /**
  * Visits each group whose range contains the key, in range order.
  */
-    void find(Bytes key, Consumer<Group> visitor) {
+    void find(Bytes key, Consumer<WatcherGroup> visitor) {
         find(root, key, visitor);
     }
 
@@ -82,7 +82,7 @@ final class IntervalTree {
         return false;
     }
 
-    private static void find(@Nullable Node node, Bytes key, Consumer<Group> visitor) {
+    private static void find(@Nullable Node node, Bytes key, Consumer<WatcherGroup> visitor) {
         if (node == null || !reaches(node.greatestEnd, key)) {
             return;
         }

@@ -9,10 +9,10 @@ public interface WatchClient {
  */
     boolean isReady();
 
-    void send(WatchAnswer answer);
+    void send(WatchStreamResponse response);
 
     /**
  * Flow control: allows this many more requests on the stream.
  */
-    void ask(int requests);
+    void requestMore(int requests);
 }

@@ -10,21 +10,21 @@ import turtlelab.node.state.kv.KeyRange;
  * An index from keys to watches: single keys in a hash map, ranges in an interval tree. Watches of the same range form a group. Not thread-safe.
  */
 final class WatchIndex {
-    private final Map<Bytes, Group> keys = new HashMap<>();
+    private final Map<Bytes, WatcherGroup> keys = new HashMap<>();
     private final IntervalTree ranges = new IntervalTree();
     private int size;
 
-    void add(Watch watch) {
+    void add(KvWatch watch) {
         var range = watch.range;
         var group =
                 range.isSingle()
-                        ? keys.computeIfAbsent(range.key(), _ -> new Group(range))
+                        ? keys.computeIfAbsent(range.key(), _ -> new WatcherGroup(range))
                         : ranges.groupOf(range);
         group.add(watch);
         size++;
     }
 
-    void remove(Watch watch) {
+    void remove(KvWatch watch) {
         var group = watch.group;
         if (group == null) {
             throw new IllegalStateException("the watch is not indexed");
@@ -32,14 +32,14 @@ final class WatchIndex {
         group.remove(watch);
         size--;
         if (group.isEmpty()) {
-            forget(group.range);
+            removeGroup(group.range);
         }
     }
 
     /**
  * Visits each group whose range contains the key.
  */
-    void find(Bytes key, Consumer<Group> visitor) {
+    void find(Bytes key, Consumer<WatcherGroup> visitor) {
         var single = keys.get(key);
         if (single != null) {
             visitor.accept(single);
@@ -47,7 +47,7 @@ final class WatchIndex {
         ranges.find(key, visitor);
     }
 
-    boolean concerns(Bytes key) {
+    boolean isWatched(Bytes key) {
         return keys.containsKey(key) || ranges.covers(key);
     }
 
@@ -55,7 +55,7 @@ final class WatchIndex {
         return size;
     }
 
-    private void forget(KeyRange range) {
+    private void removeGroup(KeyRange range) {
         if (range.isSingle()) {
             keys.remove(range.key());
         } else {

@@ -13,34 +13,34 @@ import org.jspecify.annotations.Nullable;
  * The watches of one client on one stream. Requests go into a mailbox, from any thread; everything else belongs to the watch thread. <p>Responses go straight to the client while it is ready, otherwise into a bounded queue. When that is full a watch lags, and reads its events from the history later. So a slow client costs bounded memory.
  */
 public final class WatchStream {
-    private static final int MOST_WAITING = 4096;
-    private static final long MOST_WAITING_BYTES = 1 << 20;
+    private static final int MAX_WAITING = 4096;
+    private static final long MAX_WAITING_BYTES = 1 << 20;
 
     private final WatchClient client;
     private final Consumer<WatchStream> owner;
-    private final EventCounts events;
-    private final AtomicBoolean noticed = new AtomicBoolean();
-    private final Queue<StreamRequest> mailbox = new ConcurrentLinkedQueue<>();
+    private final WatchEventCounts events;
+    private final AtomicBoolean scheduled = new AtomicBoolean();
+    private final Queue<WatchStreamRequest> mailbox = new ConcurrentLinkedQueue<>();
     private volatile boolean closed;
 
     // Watch thread only.
-    final Map<Long, Watch> watches = new HashMap<>();
+    final Map<Long, KvWatch> watches = new HashMap<>();
     final CompactedIds compacted = new CompactedIds();
-    final ArrayDeque<Watch> lagging = new ArrayDeque<>();
-    int laggards;
-    boolean inRow;
+    final ArrayDeque<KvWatch> lagging = new ArrayDeque<>();
+    int laggingCount;
+    boolean inSyncQueue;
     int progressWatches;
     long progressDue;
-    boolean inClock;
+    boolean inTimer;
 
     /**
  * The revision that a pending progress request waits for; 0 for none.
  */
-    long inquiry;
+    long progressRevision;
 
-    private final ArrayDeque<WatchAnswer> waiting = new ArrayDeque<>();
+    private final ArrayDeque<WatchStreamResponse> waiting = new ArrayDeque<>();
     private long waitingBytes;
-    private int unasked;
+    private int handledRequests;
     private long nextId;
 
     /**
@@ -48,25 +48,25 @@ public final class WatchStream {
  * @param owner notified, on any thread, when the stream needs processing
  * @param events the counters for all streams
  */
-    WatchStream(WatchClient client, Consumer<WatchStream> owner, EventCounts events) {
+    WatchStream(WatchClient client, Consumer<WatchStream> owner, WatchEventCounts events) {
         this.client = client;
         this.owner = owner;
         this.events = events;
     }
 
     /**
- * Queues a client's request, within the limit set by {@link WatchClient#ask}.
+ * Queues a client's request, within the limit set by {@link WatchClient#requestMore}.
  */
-    public void request(StreamRequest request) {
+    public void request(WatchStreamRequest request) {
         mailbox.add(request);
-        notice();
+        schedule();
     }
 
     /**
  * Signals that the client can take more responses.
  */
     public void ready() {
-        notice();
+        schedule();
     }
 
     /**
@@ -74,7 +74,7 @@ public final class WatchStream {
  */
     public void closed() {
         closed = true;
-        notice();
+        schedule();
     }
 
     boolean isClosed() {
@@ -84,17 +84,17 @@ public final class WatchStream {
     /**
  * Called before processing, so that any later activity schedules the stream again.
  */
-    void looked() {
-        noticed.set(false);
+    void clearScheduled() {
+        scheduled.set(false);
     }
 
     /**
  * The oldest request, or null. Once it is answered, the client may send another.
  */
-    @Nullable StreamRequest nextRequest() {
+    @Nullable WatchStreamRequest nextRequest() {
         var request = mailbox.poll();
         if (request != null) {
-            unasked++;
+            handledRequests++;
         }
         return request;
     }
@@ -102,27 +102,27 @@ public final class WatchStream {
     /**
  * Whether another response can be queued; if not, a watch must lag.
  */
-    boolean hasRoom() {
-        return waiting.size() < MOST_WAITING && waitingBytes < MOST_WAITING_BYTES;
+    boolean hasCapacity() {
+        return waiting.size() < MAX_WAITING && waitingBytes < MAX_WAITING_BYTES;
     }
 
     /**
  * Whether the queue is empty and the client is ready.
  */
-    boolean isFree() {
+    boolean isWritable() {
         return waiting.isEmpty() && client.isReady();
     }
 
     /**
  * Sends or queues a response, preserving order.
  */
-    void tell(WatchAnswer answer) {
-        if (isFree()) {
-            send(answer);
+    void respond(WatchStreamResponse response) {
+        if (isWritable()) {
+            send(response);
         } else {
-            waiting.add(answer);
-            waitingBytes += answer.weight();
-            events.waiting().add(answer.events());
+            waiting.add(response);
+            waitingBytes += response.estimatedSize();
+            events.waiting().add(response.events());
         }
     }
 
@@ -131,27 +131,27 @@ public final class WatchStream {
  */
     void flush() {
         while (!waiting.isEmpty() && client.isReady()) {
-            var answer = waiting.remove();
-            waitingBytes -= answer.weight();
-            events.waiting().add(-answer.events());
-            send(answer);
+            var response = waiting.remove();
+            waitingBytes -= response.estimatedSize();
+            events.waiting().add(-response.events());
+            send(response);
         }
-        if (unasked > 0 && hasRoom()) {
-            client.ask(unasked);
-            unasked = 0;
+        if (handledRequests > 0 && hasCapacity()) {
+            client.requestMore(handledRequests);
+            handledRequests = 0;
         }
     }
 
-    private void send(WatchAnswer answer) {
-        events.sent().add(answer.events());
-        client.send(answer);
+    private void send(WatchStreamResponse response) {
+        events.sent().add(response.events());
+        client.send(response);
     }
 
     /**
  * Drops the queued responses of a closed stream.
  */
     void discard() {
-        waiting.forEach(answer -> events.waiting().add(-answer.events()));
+        waiting.forEach(response -> events.waiting().add(-response.events()));
         waiting.clear();
         lagging.clear();
     }
@@ -167,8 +167,8 @@ public final class WatchStream {
         return nextId++;
     }
 
-    private void notice() {
-        if (noticed.compareAndSet(false, true)) {
+    private void schedule() {
+        if (scheduled.compareAndSet(false, true)) {
             owner.accept(this);
         }
     }

@@ -9,8 +9,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.base.Time;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.base.TimeSource;
 
 /**
  * A {@code turtled} whose wall clock is read from a file, in Unix seconds; the IDs of added members derive from it. Used to replay the seeds' transcripts.
@@ -29,12 +29,12 @@ public final class ClockedNode {
  */
     public static void main(String[] args) throws Exception {
         var file = Path.of(requireNonNull(System.getenv(FILE), FILE));
-        var settings = Settings.of(FlagParser.parse(List.of(args)).values(), System.getenv());
-        Node.start(NodeConfig.of(settings), clock(file)).end().join();
+        var settings = FlagSettings.of(FlagParser.parse(List.of(args)).values(), System.getenv());
+        Node.start(NodeConfig.of(settings), clock(file)).shutdownReason().join();
     }
 
-    private static Time clock(Path file) {
-        return new Time() {
+    private static TimeSource clock(Path file) {
+        return new TimeSource() {
             @Override
             public long nanos() {
                 return System.nanoTime();

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.cluster.Cluster;
+import turtlelab.join.cluster.GatewayCluster;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /**
@@ -22,7 +22,7 @@ class ElasticNodeTest {
     private final List<TestNode> nodes = new ArrayList<>();
 
     @AfterEach
-    void end() throws Exception {
+    void stopAll() throws Exception {
         for (var node : nodes) {
             node.close();
         }
@@ -34,7 +34,7 @@ class ElasticNodeTest {
         return node;
     }
 
-    private void found() throws Exception {
+    private void bootstrap() throws Exception {
         var list = new TestNode(folder, 61, 1).entry();
         node(1).start(list);
         eventually(nodes.getFirst()::healthy);
@@ -48,8 +48,8 @@ class ElasticNodeTest {
     }
 
     @Test
-    void aNewcomerJoinsAsALearnerAndGetsItsVote() throws Exception {
-        found();
+    void aNewNodeJoinsAsALearnerAndIsPromoted() throws Exception {
+        bootstrap();
         var seeds = "--seeds=http://127.8.61.1:2379";
         var begin = System.nanoTime();
         node(2).start("", seeds, "--join-strategy=add");
@@ -64,28 +64,28 @@ class ElasticNodeTest {
 
         assertThatThrownBy(
                         () -> node(3).start("", seeds, "--join-strategy=add", "--cluster-size=2"))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith(
                         "cluster join failed: cluster is already full with 2 members: raise");
         assertThatThrownBy(() -> node(4).start("", seeds, "--join-strategy=prepare"))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("no member entry is prepared for http://127.8.61.4:2380");
         assertThat(voters()).hasSize(2);
     }
 
     /** What the first node's metrics say of its connection. */
     private boolean seesTheOther() {
-        var cluster = new Cluster(List.of("http://127.8.61.1:2379"), Duration.ofSeconds(2));
+        var cluster = new GatewayCluster(List.of("http://127.8.61.1:2379"), Duration.ofSeconds(2));
         var other = nodes.getLast().node().replica().self().value();
-        return cluster.peersSeen().getOrDefault(other, false);
+        return cluster.activePeers().getOrDefault(other, false);
     }
 
     /**
  * Whatever the flags say: it has its identity, so discovery need not be reachable.
  */
     @Test
-    void whoHasDataAsksNeitherDnsNorAService() throws Exception {
-        found();
+    void aNodeWithDataQueriesNeitherDnsNorAService() throws Exception {
+        bootstrap();
         for (var flag :
                 List.of(
                         "--discovery-srv=nowhere.invalid",
@@ -98,21 +98,21 @@ class ElasticNodeTest {
     }
 
     @Test
-    void withoutARunningClusterSeedsLeadNowhere() {
+    void seedsFailWithoutARunningCluster() {
         assertThatThrownBy(
                         () ->
                                 node(1).start(
                                                 "",
                                                 "--seeds=http://127.8.61.9:2379",
                                                 "--join-strategy=replace"))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith(
                         "cluster join failed: Cluster is down. A new node cannot join now.")
                 .hasMessageContaining("seeds http://127.8.61.9:2379");
     }
 
     @Test
-    void aStrategyNeedsAPlaceToAsk() {
+    void aStrategyNeedsADiscoverySource() {
         assertThatThrownBy(() -> node(1).config("", "--join-strategy=add"))
                 .hasMessageContaining("--join-strategy needs --discovery");
         assertThatThrownBy(

@@ -31,7 +31,7 @@ import turtlelab.node.base.Closer;
 @Execution(ExecutionMode.CONCURRENT)
 final class JetcdLeaseTest {
     private static final Duration LONGER_THAN_THE_TTL = Duration.ofSeconds(5);
-    private static final Duration PATIENCE = Duration.ofSeconds(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final int TTL_SECONDS = 3;
 
     @TempDir private Path directory;
@@ -44,7 +44,7 @@ final class JetcdLeaseTest {
     }
 
     @Test
-    void aLeaseThatIsKeptAliveOutlivesItsTimeAndItsLeader() throws Exception {
+    void aLeaseThatIsKeptAliveOutlivesItsTtlAndItsLeader() throws Exception {
         var nodes = start(76, 3);
         var client = client(nodes);
         var lease = keptAlive(client);
@@ -58,11 +58,11 @@ final class JetcdLeaseTest {
 
         client.close();
         var other = client(nodes);
-        assertThat(happens(PATIENCE, () -> isGone(other, key))).isTrue();
+        assertThat(happens(TIMEOUT, () -> isGone(other, key))).isTrue();
     }
 
     @Test
-    void aLockAndAnOfficePassOnWhenTheirHolderIsGone() throws Exception {
+    void aLockAndAnElectionPassOnWhenTheirHolderIsGone() throws Exception {
         var nodes = start(77, 1);
         var holder = client(nodes);
         var held = keptAlive(holder);
@@ -136,7 +136,7 @@ final class JetcdLeaseTest {
         for (var node : nodes) {
             node.start(list);
         }
-        assertThat(happens(PATIENCE, () -> nodes.stream().allMatch(TestNode::healthy))).isTrue();
+        assertThat(happens(TIMEOUT, () -> nodes.stream().allMatch(TestNode::healthy))).isTrue();
         return nodes;
     }
 
@@ -151,7 +151,7 @@ final class JetcdLeaseTest {
     }
 
     private static <T> T wait(CompletableFuture<T> future) throws Exception {
-        return future.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        return future.get(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 
     private static ByteSequence bytes(String text) {

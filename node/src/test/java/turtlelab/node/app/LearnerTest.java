@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.base.HttpUrl;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.oracle.Etcdctl;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.oracle.OracleEtcdctl;
 import turtlelab.node.oracle.RealEtcd;
-import turtlelab.node.peer.http.PeerCalls;
+import turtlelab.node.peer.http.PeerHttpClient;
 import turtlelab.node.tls.PortTls;
 
 /**
@@ -66,7 +66,7 @@ final class LearnerTest {
     @TempDir private Path directory;
 
     @Test
-    void aLearnerAnswersPlainReadsAndItsStatusUntilItIsPromoted() throws Exception {
+    void aLearnerServesOnlySerializableReadsAndStatusUntilPromoted() throws Exception {
         try (var running = new Closer()) {
             var voter = running.add(new TestNode(directory, 78, 1));
             voter.start(voter.entry());
@@ -76,7 +76,7 @@ final class LearnerTest {
             voter.node().members().add(List.of(learner.peerUrl()), true).join();
             learner.start(
                     voter.entry() + "," + learner.entry(), "--initial-cluster-state=existing");
-            eventually(() -> learner.node().replica().status().role() == Role.LEARNER);
+            eventually(() -> learner.node().replica().status().role() == RaftRole.LEARNER);
             var read = "{\"key\":\"YQ==\",\"serializable\":true}";
             eventually(() -> learner.v3("/kv/range", read).contains("\"value\":\"MQ==\""));
 
@@ -87,13 +87,13 @@ final class LearnerTest {
                         .contains(CANNOT, "\"code\":14");
             }
 
-            assertWordsAreEtcds(voter, learner);
+            assertOutputMatchesEtcd(voter, learner);
 
             var id = "{\"ID\":\"" + Long.toUnsignedString(id(learner)) + "\"}";
             eventually(
                     () -> {
                         voter.v3("/cluster/member/promote", id); // Refused until it has caught up.
-                        return learner.node().replica().status().role() == Role.FOLLOWER;
+                        return learner.node().replica().status().role() == RaftRole.FOLLOWER;
                     });
             eventually(() -> !learner.v3("/kv/range", "{\"key\":\"YQ==\"}").contains("error"));
             assertThat(learner.v3("/kv/put", "{\"key\":\"Yg==\"}")).contains("\"revision\":\"3\"");
@@ -113,21 +113,21 @@ final class LearnerTest {
 
             assertThat(joiner.v3("/cluster/member/list", "{}")).contains("\"code\":14");
             var peer = HttpUrl.parse(joiner.peerUrl());
-            assertThat(new PeerCalls(PortTls.NONE, Duration.ofSeconds(30)).ask(List.of(peer)))
+            assertThat(new PeerHttpClient(PortTls.NONE, Duration.ofSeconds(30)).fetchFirst(List.of(peer)))
                     .isEmpty();
         }
     }
 
-    private static void assertWordsAreEtcds(TestNode voter, TestNode learner) throws Exception {
+    private static void assertOutputMatchesEtcd(TestNode voter, TestNode learner) throws Exception {
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
         var id = Long.toHexString(id(learner));
         for (var line : AT_A_LEARNER.entrySet()) {
             var words = line.getKey().replace("ID", id);
-            assertThat(new Etcdctl(learner.clientUrl()).run(words, ""))
+            assertThat(new OracleEtcdctl(learner.clientUrl()).run(words, ""))
                     .as(words)
                     .matches(line.getValue());
         }
-        assertThat(new Etcdctl(voter.clientUrl()).run("move-leader " + id, ""))
+        assertThat(new OracleEtcdctl(voter.clientUrl()).run("move-leader " + id, ""))
                 .isEqualTo("Error: etcdserver: bad leader transferee\nexit 1");
     }
 

@@ -64,18 +64,18 @@ final class LeaseClusterTest {
     }
 
     @Test
-    void aNewLeaderGivesALeaseItsWholeTimeAgain() throws Exception {
+    void aNewLeaderResetsALeaseToItsFullTtl() throws Exception {
         var nodes = start(71, 3);
         var old = nodes.stream().filter(LeaseClusterTest::leads).findFirst().orElseThrow();
         var heir = nodes.stream().filter(node -> node != old).findFirst().orElseThrow();
         heir.v3("/lease/grant", "{\"TTL\":20,\"ID\":7}");
-        eventually(() -> ask(heir, 7).matches(".*\"TTL\":\"1[0-8]\".*"));
+        eventually(() -> timeToLive(heir, 7).matches(".*\"TTL\":\"1[0-8]\".*"));
 
         var id = Long.toUnsignedString(replica(heir).self().value());
         old.v3("/maintenance/transfer-leadership", "{\"targetID\":\"" + id + "\"}");
 
         eventually(() -> leads(heir));
-        assertThat(ask(old, 7)).contains("\"TTL\":\"19\"", "\"grantedTTL\":\"20\"");
+        assertThat(timeToLive(old, 7)).contains("\"TTL\":\"19\"", "\"grantedTTL\":\"20\"");
     }
 
     @Test
@@ -118,7 +118,7 @@ final class LeaseClusterTest {
         assertThat(late.v3("/kv/range", "{\"key\":\"YQ==\"}")).doesNotContain("\"kvs\"");
     }
 
-    private static String ask(TestNode node, long lease) {
+    private static String timeToLive(TestNode node, long lease) {
         try {
             return node.v3("/lease/timetolive", "{\"ID\":" + lease + "}");
         } catch (Exception e) {

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Closer;
 import turtlelab.node.discovery.DataDir;
-import turtlelab.node.member.Members.Answer;
+import turtlelab.node.member.MemberService.Response;
 
 /**
  * Integration tests of full nodes over loopback.
@@ -70,7 +70,7 @@ final class NodeClusterTest {
     }
 
     @Test
-    void whoWasAwayForTooLongGetsASnapshot() throws Exception {
+    void aMemberTooFarBehindGetsASnapshot() throws Exception {
         var nodes = List.of(node(18, 1), node(18, 2), node(18, 3));
         for (var node : nodes) {
             node.start(list(nodes), "--snapshot-count=20");
@@ -93,7 +93,7 @@ final class NodeClusterTest {
         var first = nodes.getFirst();
         var second = running.add(new TestNode(directory, 13, 2));
         var added = first.node().members().add(List.of(second.peerUrl()), false).join();
-        assertThat(added).isInstanceOf(Answer.Changed.class);
+        assertThat(added).isInstanceOf(Response.Changed.class);
         eventually(() -> !first.healthy()); // the response may arrive before Raft's own count changes
 
         second.start(first.entry() + "," + second.entry(), "--initial-cluster-state=existing");
@@ -103,10 +103,10 @@ final class NodeClusterTest {
 
         eventually(() -> second.node().members().list().list().getLast().started());
         eventually(() -> removed(first, second));
-        assertThat(second.node().end().get(10, TimeUnit.SECONDS)).isEqualTo(Ending.Reason.REMOVED);
+        assertThat(second.node().shutdownReason().get(10, TimeUnit.SECONDS)).isEqualTo(ShutdownCause.Reason.REMOVED);
         second.close();
         second.start(first.entry());
-        assertThat(second.node().end().get(10, TimeUnit.SECONDS)).isEqualTo(Ending.Reason.REMOVED);
+        assertThat(second.node().shutdownReason().get(10, TimeUnit.SECONDS)).isEqualTo(ShutdownCause.Reason.REMOVED);
         assertThat(first.put("c", "alone")).isTrue();
     }
 
@@ -114,11 +114,11 @@ final class NodeClusterTest {
     void aSecondUserOfADataDirIsRefused() throws Exception {
         var node = start(14, 1).getFirst();
         assertThatThrownBy(() -> new TestNode(directory, 14, 1).start(node.entry()))
-                .isInstanceOf(DataDir.Unusable.class);
+                .isInstanceOf(DataDir.UnusableException.class);
     }
 
     @Test
-    void aWipedMemberMayNotPretendToBeItself() throws Exception {
+    void aWipedMemberMayNotReuseItsIdentity() throws Exception {
         var nodes = start(15, 3);
         var wiped = nodes.getLast();
         eventually(
@@ -128,7 +128,7 @@ final class NodeClusterTest {
         wiped.close();
         wipe(wiped.directory());
         assertThatThrownBy(() -> wiped.start(list(nodes)))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("has already been bootstrapped");
     }
 
@@ -146,7 +146,7 @@ final class NodeClusterTest {
     }
 
     @Test
-    void randomBytesOnEitherPortStopNobody() throws Exception {
+    void randomBytesOnEitherPortStopNoNode() throws Exception {
         var node = start(17, 1).getFirst();
         var random = new Random(17);
         for (int i = 0; i < 100; i++) {
@@ -159,7 +159,7 @@ final class NodeClusterTest {
             }
         }
         assertThat(node.put("still", "there")).isTrue();
-        assertThat(node.node().end()).isNotDone();
+        assertThat(node.node().shutdownReason()).isNotDone();
     }
 
     private static boolean removed(TestNode at, TestNode whom) {
@@ -167,7 +167,7 @@ final class NodeClusterTest {
         return members.list().list().stream()
                         .filter(member -> member.peerUrls().contains(whom.peerUrl()))
                         .map(member -> members.remove(member.id()).join())
-                        .anyMatch(Answer.Changed.class::isInstance)
+                        .anyMatch(Response.Changed.class::isInstance)
                 || members.list().list().size() == 1;
     }
 

@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.node.app.flags.ConfigFailure;
+import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.grpc.PingRules;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.grpc.KeepalivePolicy;
 
 final class NodeConfigTest {
     @TempDir Path directory;
 
     @Test
-    void theDefaultsAreEtcds() throws ConfigFailure {
+    void theDefaultsAreEtcds() throws ConfigException {
         var config = config();
         assertThat(config.name()).isEqualTo("default");
         assertThat(config.directories().data()).isEqualTo(Path.of("default.etcd"));
@@ -43,13 +43,13 @@ final class NodeConfigTest {
         assertThat(config.behaviour().limits())
                 .isEqualTo(
                         new NodeConfig.Limits(
-                                128, 1_572_864, Integer.MAX_VALUE, PingRules.STANDARD));
+                                128, 1_572_864, Integer.MAX_VALUE, KeepalivePolicy.STANDARD));
         assertThat(config.behaviour().enableV2()).isTrue();
         assertThat(config.behaviour().strictReconfigCheck()).isTrue();
     }
 
     @Test
-    void howOftenIsPingedIsSaidByFlags() throws ConfigFailure {
+    void flagsSetTheKeepaliveIntervals() throws ConfigException {
         var config =
                 config(
                         "--grpc-keepalive-min-time=1s",
@@ -57,12 +57,12 @@ final class NodeConfigTest {
                         "--grpc-keepalive-timeout=300ms");
         assertThat(config.behaviour().limits().pings())
                 .isEqualTo(
-                        new PingRules(
+                        new KeepalivePolicy(
                                 Duration.ofSeconds(1), Duration.ZERO, Duration.ofMillis(300)));
     }
 
     @Test
-    void aNameAloneGivesDataDirAndInitialCluster() throws ConfigFailure {
+    void aNameAloneGivesDataDirAndInitialCluster() throws ConfigException {
         var config = config("--name=a", "--initial-advertise-peer-urls=http://h:2,http://h:1");
         assertThat(config.directories().data()).isEqualTo(Path.of("a.etcd"));
         assertThat(config.bootstrap().list().text()).isEqualTo("a=http://h:1,a=http://h:2");
@@ -132,8 +132,8 @@ final class NodeConfigTest {
                 "--listen-peer-urls=|--listen-peer-urls must name at least one URL",
                 "--log-level=loud|unknown log-level \"loud\"",
             })
-    void flagsThatDoNotGoTogetherAreRefused(String words, String message) {
-        assertRefused(words, message);
+    void conflictingFlagsAreRejected(String args, String message) {
+        assertRefused(args, message);
     }
 
     @ParameterizedTest
@@ -147,21 +147,21 @@ final class NodeConfigTest {
                 "--discovery-endpoints=h:1 --discovery-token=t --discovery-srv=a.b|multiple"
                         + " discovery or bootstrap flags are set",
             })
-    void aMeetingInKeysNeedsAPlaceAndAToken(String words, String message) {
-        assertRefused(words, message);
+    void v3DiscoveryNeedsEndpointsAndAToken(String args, String message) {
+        assertRefused(args, message);
     }
 
-    private static void assertRefused(String words, String message) {
-        assertThatThrownBy(() -> config(words.split(" ")))
-                .isInstanceOf(ConfigFailure.class)
+    private static void assertRefused(String args, String message) {
+        assertThatThrownBy(() -> config(args.split(" ")))
+                .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(message)
-                .extracting(e -> ((ConfigFailure) e).exitCode())
+                .extracting(e -> ((ConfigException) e).exitCode())
                 .isEqualTo(1);
     }
 
-    private static NodeConfig config(String... words) throws ConfigFailure {
-        var given = new ArrayList<>(List.of(words));
+    private static NodeConfig config(String... args) throws ConfigException {
+        var given = new ArrayList<>(List.of(args));
         given.removeIf(String::isEmpty);
-        return NodeConfig.of(Settings.of(FlagParser.parse(given).values(), Map.of()));
+        return NodeConfig.of(FlagSettings.of(FlagParser.parse(given).values(), Map.of()));
     }
 }

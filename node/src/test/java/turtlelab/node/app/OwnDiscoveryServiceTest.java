@@ -46,7 +46,7 @@ class OwnDiscoveryServiceTest {
     }
 
     @AfterEach
-    void end() throws Exception {
+    void stopAll() throws Exception {
         for (var etcd : etcds) {
             etcd.destroyForcibly().waitFor(10, TimeUnit.SECONDS);
         }
@@ -56,7 +56,7 @@ class OwnDiscoveryServiceTest {
     }
 
     @Test
-    void threeOfOursFindEachOther() throws Exception {
+    void threeTurtledNodesFindEachOther() throws Exception {
         var three = IntStream.rangeClosed(1, 3).mapToObj(this::node).toList();
         var starts =
                 three.stream()
@@ -82,8 +82,8 @@ class OwnDiscoveryServiceTest {
                 "three etcds get healthy",
                 () ->
                         IntStream.rangeClosed(11, 13)
-                                .allMatch(i -> answers(client(i) + "/health").contains("true")));
-        assertThat(answers(client(12) + "/v2/members")).contains(client(11), client(13));
+                                .allMatch(i -> tryGet(client(i) + "/health").contains("true")));
+        assertThat(tryGet(client(12) + "/v2/members")).contains(client(11), client(13));
     }
 
     private TestNode node(int number) {
@@ -120,7 +120,7 @@ class OwnDiscoveryServiceTest {
     /**
  * The response; empty if there is none.
  */
-    private String answers(String url) {
+    private String tryGet(String url) {
         try {
             return get(url);
         } catch (IOException _) {

@@ -23,8 +23,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.cluster.Cluster;
-import turtlelab.join.cluster.KeySpace;
+import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.join.cluster.RemoteKeySpace;
 
 /**
  * Tests turtled with a real etcd as its discovery service.
@@ -64,7 +64,7 @@ class ServiceDiscoveryTest {
     }
 
     @AfterEach
-    void end() throws Exception {
+    void stopAll() throws Exception {
         for (var node : nodes) {
             node.close();
         }
@@ -102,14 +102,14 @@ class ServiceDiscoveryTest {
     }
 
     @Test
-    void threeNodesMeetAtARealEtcd() throws Exception {
+    void threeNodesDiscoverEachOtherThroughARealEtcd() throws Exception {
         var token = token("three", "3");
         startTogether(3, token);
         assertThat(nodes.getFirst().put("colour", "red")).isTrue();
         assertThat(nodes.getLast().get("colour")).contains("red");
 
         assertThatThrownBy(() -> node(4).start("", token))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining(
                         "failed to join discovery cluster (discovery: cluster is full)")
                 .hasMessageContaining("please generate a new discovery token");
@@ -137,46 +137,46 @@ class ServiceDiscoveryTest {
  * etcd 3.6's discovery protocol, using the keys of an older etcd.
  */
     @Test
-    void theyMeetInTheV3KeysOfARealEtcdToo() throws Exception {
-        var keys = new KeySpace(new Cluster(List.of(CLIENT), Duration.ofSeconds(5)));
+    void v3DiscoveryWorksThroughARealEtcd() throws Exception {
+        var keys = new RemoteKeySpace(new GatewayCluster(List.of(CLIENT), Duration.ofSeconds(5)));
         var flags = new String[] {"--discovery-endpoints=" + CLIENT, "--discovery-token=lab7"};
         assertThatThrownBy(() -> node(1).start("", flags))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("(discovery: size key not found)");
         nodes.clear();
 
         keys.put("/_etcd/registry/lab7/_config/size", "2", 0);
         startTogether(2, flags);
         assertThat(keys.under("/_etcd/registry/lab7/members/"))
-                .extracting(KeySpace.Item::value)
+                .extracting(RemoteKeySpace.Item::value)
                 .containsExactlyInAnyOrder(nodes.getFirst().entry(), nodes.getLast().entry());
         assertThatThrownBy(() -> node(3).start("", flags))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("(discovery: cluster is full)");
         assertThatThrownBy(() -> new TestNode(folder.resolve("wiped"), 60, 1).start("", flags))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("has previously registered", "lab7");
     }
 
     @Test
-    void aWipedNodeIsToldThatItHasRegistered() throws Exception {
+    void aWipedNodeFailsAsAlreadyRegistered() throws Exception {
         var token = token("one", "1");
         node(1).start("", token);
         nodes.getFirst().close();
         var wiped = new TestNode(folder.resolve("other"), 60, 1);
         assertThatThrownBy(() -> wiped.start("", token))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith(
                         "member \"n1\" has previously registered with discovery service token")
                 .hasMessageContaining("or use a new discovery token");
     }
 
     @Test
-    void twoNodesOfOneNameAreTold() throws Exception {
+    void aDuplicateNameIsReported() throws Exception {
         var token = token("twice", "2");
         put("/disc/twice/abc", "n1=http://127.8.60.9:2380");
         assertThatThrownBy(() -> node(1).start("", token))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageStartingWith("member with duplicated name has registered")
                 .hasMessageContaining("please do not reuse the discovery token");
     }
@@ -185,7 +185,7 @@ class ServiceDiscoveryTest {
     void aTokenWithoutASizeIsRefused() throws Exception {
         var none = "--discovery=" + CLIENT + "/v2/keys/disc/none";
         assertThatThrownBy(() -> node(1).start("", none))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("failed to join discovery cluster (discovery: size key not");
     }
 }

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.app.flags.ConfigFailure;
+import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.base.Time;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.base.TimeSource;
 
 /** A node in this JVM on an address of its own, quick to elect, driven through its ports. */
 public final class TestNode implements AutoCloseable {
@@ -67,14 +67,14 @@ public final class TestNode implements AutoCloseable {
     }
 
     public TestNode start(String initialCluster, String... more) throws Exception {
-        node = Node.start(config(initialCluster, more), Time.SYSTEM);
+        node = Node.start(config(initialCluster, more), TimeSource.SYSTEM);
         return this;
     }
 
-    public NodeConfig config(String initialCluster, String... more) throws ConfigFailure {
+    public NodeConfig config(String initialCluster, String... more) throws ConfigException {
         var flags = new ArrayList<>(flags(initialCluster));
         flags.addAll(List.of(more));
-        return NodeConfig.of(Settings.of(FlagParser.parse(flags).values(), Map.of()));
+        return NodeConfig.of(FlagSettings.of(FlagParser.parse(flags).values(), Map.of()));
     }
 
     /** Without an initial cluster the node has to find the others on its own. */
@@ -133,7 +133,7 @@ public final class TestNode implements AutoCloseable {
     /**
  * The full response to any GET.
  */
-    public String answer(String path) throws IOException, InterruptedException {
+    public String fetch(String path) throws IOException, InterruptedException {
         return send(request(path).GET()).body();
     }
 

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
  */
 public final class TurtledProcess implements AutoCloseable {
     private static final long SIGINT_BIT = 1 << 1;
-    private static final int REHEARSAL_SECONDS = 360;
+    private static final int TRAINING_SECONDS = 360;
     private static final String LAUNCHER = Path.of("bin/turtled").toAbsolutePath().toString();
-    private static final Map<String, String> USUAL =
+    private static final Map<String, String> DEFAULT_ENV =
             Map.of("TURTLE_AOT", "wait", "TURTLED_HEAP", "96m", "TURTLED_BRIEF", "yes");
 
     private static boolean isRehearsed;
@@ -34,20 +34,20 @@ public final class TurtledProcess implements AutoCloseable {
  */
     public static TurtledProcess start(
             Path log, Map<String, String> environment, List<String> flags) throws IOException {
-        rehearseOnce();
+        trainOnce();
         var command = new ArrayList<>(List.of(LAUNCHER));
         command.addAll(flags);
-        var all = new HashMap<>(USUAL);
+        var all = new HashMap<>(DEFAULT_ENV);
         all.putAll(environment);
         return launch(log, all, command);
     }
 
     /** The first start after a build fills the AOT cache, which takes longer than tests wait. */
-    private static synchronized void rehearseOnce() throws IOException {
+    private static synchronized void trainOnce() throws IOException {
         if (isRehearsed) return;
         var log = Files.createTempFile("turtled-rehearsal", ".log");
-        try (var first = launch(log, USUAL, List.of(LAUNCHER, "--version"))) {
-            if (first.exitWithin(REHEARSAL_SECONDS) != 0) throw new IOException(first.output());
+        try (var first = launch(log, DEFAULT_ENV, List.of(LAUNCHER, "--version"))) {
+            if (first.exitWithin(TRAINING_SECONDS) != 0) throw new IOException(first.output());
             isRehearsed = true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -99,7 +99,7 @@ public final class TurtledProcess implements AutoCloseable {
     }
 
     /** SIGCONT. */
-    public void goOn() throws IOException, InterruptedException {
+    public void resume() throws IOException, InterruptedException {
         signal("CONT");
     }
 

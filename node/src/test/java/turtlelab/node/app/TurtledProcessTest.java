@@ -23,7 +23,7 @@ final class TurtledProcessTest {
     @TempDir Path directory;
 
     @Test
-    void aNodeSurvivesSigkillWithEverythingAcknowledgedAndLeavesOnSigterm() throws Exception {
+    void aNodeSurvivesSigkillWithEverythingAcknowledgedAndExitsOnSigterm() throws Exception {
         var node = new TestNode(directory, 30, 1);
         try (var first = start(node.flags(node.entry()))) {
             eventually(node::healthy);
@@ -55,7 +55,7 @@ final class TurtledProcessTest {
  */
     @Test
     @EnabledOnOs(OS.LINUX)
-    void theServiceManagerIsToldWhenItListensThoughThereIsNoQuorum() throws Throwable {
+    void theServiceManagerIsNotifiedOnceItListensEvenWithoutQuorum() throws Throwable {
         var node = new TestNode(directory, 29, 1);
         var all = node.entry() + ",other=http://127.8.29.9:2380";
         try (var socket = NotifySocket.in(directory);
@@ -78,7 +78,7 @@ final class TurtledProcessTest {
     }
 
     @Test
-    void aWrongFlagEndsWithUsageAndAWrongValueWithoutIt() throws Exception {
+    void aWrongFlagExitsWithUsageAndAWrongValueWithoutIt() throws Exception {
         try (var unknown = start(List.of("--bogus"));
                 var unnamed = start(List.of("--name=x1", "--initial-cluster=a=http://h:1"))) {
             assertThat(unknown.exitWithin(20)).isEqualTo(2);
@@ -92,7 +92,7 @@ final class TurtledProcessTest {
     }
 
     @Test
-    void theWordsVersionAndHelpAreAnswered() throws Exception {
+    void versionAndHelpWorkAsCommands() throws Exception {
         var none = Map.<String, String>of();
         try (var version = TurtledProcess.start(directory.resolve("v"), none, List.of("version"));
                 var help = TurtledProcess.start(directory.resolve("h"), none, List.of("help"))) {

@@ -47,7 +47,7 @@ final class V2ClusterTest {
         eventually(node::healthy);
 
         keysAreGuarded(node);
-        thePastIsKnown(node);
+        assertHistoryIsKept(node);
         // A starting node publishes its name again, which advances the index.
         assertThat(index(node)).isBetween(index, index + 1);
     }
@@ -64,7 +64,7 @@ final class V2ClusterTest {
         Files.delete(node.directory().resolve("member/identity"));
 
         assertThatThrownBy(() -> node.start(node.entry()))
-                .isInstanceOf(StartFailure.class)
+                .isInstanceOf(NodeStartException.class)
                 .hasMessageContaining("--force-new-cluster");
         node.start(node.entry(), "--force-new-cluster");
         eventually(node::healthy);
@@ -78,7 +78,7 @@ final class V2ClusterTest {
     }
 
     @Test
-    void withoutV2ItsPathsAreNobodysAndTheRestWorks() throws Exception {
+    void withoutV2ItsPathsAreNotFoundAndTheRestWorks() throws Exception {
         var node = running.add(new TestNode(directory, 84, 1));
         node.start(node.entry(), "--enable-v2=false");
         eventually(node::healthy);
@@ -92,7 +92,7 @@ final class V2ClusterTest {
     }
 
     @Test
-    void anImageCarriesUsersRolesAndHistory() throws Exception {
+    void aSnapshotCarriesUsersRolesAndHistory() throws Exception {
         var nodes =
                 IntStream.rangeClosed(1, 3)
                         .mapToObj(number -> running.add(new TestNode(directory, 83, number)))
@@ -116,7 +116,7 @@ final class V2ClusterTest {
         eventually(late::healthy);
 
         keysAreGuarded(late);
-        thePastIsKnown(late);
+        assertHistoryIsKept(late);
         assertThat(index(late)).isEqualTo(index(first));
     }
 
@@ -148,7 +148,7 @@ final class V2ClusterTest {
                 .contains("\"user\":\"ann\",\"roles\":[{\"role\":\"a\",");
     }
 
-    private static void thePastIsKnown(TestNode node) throws IOException {
+    private static void assertHistoryIsKept(TestNode node) throws IOException {
         var first = get(node, "/v2/keys/a/k?wait=true&waitIndex=1", basic("root:r"));
         assertThat(first.body()).contains("\"value\":\"old\"");
         long next = Long.parseLong(first.body().replaceAll(".*createdIndex\":(\\d+).*\\s", "$1"));

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.http.v2.HttpScript;
 import turtlelab.node.http.v2.HttpScript.Engine;
 import turtlelab.node.http.v2.RawHttp;
@@ -37,7 +37,7 @@ final class V2DifferentialTest {
 
     @ParameterizedTest
     @FieldSource("SCRIPTS")
-    void aWholeNodeAnswersAsAFreshEtcdDid(String name) throws Exception {
+    void aNodeRespondsAsAFreshEtcdDid(String name) throws Exception {
         var script = HttpScript.named(name);
         if (Boolean.getBoolean("v2.record")) {
             Files.writeString(Path.of("target", name + ".turtled"), onTurtled(script));
@@ -49,8 +49,8 @@ final class V2DifferentialTest {
 
     @ParameterizedTest
     @FieldSource("SCRIPTS")
-    void aFreshEtcdStillAnswersSo(String name) throws Exception {
-        Thorough.only("recorded answers don't change by themselves");
+    void aFreshEtcdStillMatchesTheScript(String name) throws Exception {
+        ThoroughMode.only("recorded answers don't change by themselves");
         RealEtcd.assumeInstalled();
         var script = HttpScript.named(name);
         var played = onEtcd(script, "first");
@@ -62,7 +62,7 @@ final class V2DifferentialTest {
     }
 
     @Test
-    void theConversationsAreLongAndEveryDifferenceHasItsReason() throws Exception {
+    void theScriptsAreLongAndEveryDifferenceHasItsReason() throws Exception {
         int requests = 0;
         for (var name : SCRIPTS) {
             for (var block : HttpScript.named(name).blocks()) {

@@ -22,7 +22,7 @@ final class V2StatsClusterTest {
     @TempDir private Path directory;
 
     @Test
-    void theFiguresAreThoseOfWhatHappened() throws Exception {
+    void theStatisticsMatchWhatHappened() throws Exception {
         try (var running = new Closer()) {
             var nodes =
                     IntStream.rangeClosed(1, 3)
@@ -39,7 +39,7 @@ final class V2StatsClusterTest {
             }
             followersAreMeasured(leader);
             for (var node : nodes) {
-                var self = node.answer("/v2/stats/self");
+                var self = node.fetch("/v2/stats/self");
                 boolean leads = node == leader;
                 assertThat(number("sendAppendRequestCnt", self) >= 2 * WRITES).isEqualTo(leads);
                 assertThat(number("recvAppendRequestCnt", self) >= WRITES).isEqualTo(!leads);
@@ -51,7 +51,7 @@ final class V2StatsClusterTest {
     }
 
     private static void followersAreMeasured(TestNode leader) throws Exception {
-        var followers = List.of(leader.answer("/v2/stats/leader").split("\"latency\"", -1));
+        var followers = List.of(leader.fetch("/v2/stats/leader").split("\"latency\"", -1));
         assertThat(followers).hasSize(3);
         for (var follower : followers.subList(1, 3)) {
             assertThat(number("success", follower)).isGreaterThanOrEqualTo(WRITES / 2);
@@ -65,9 +65,9 @@ final class V2StatsClusterTest {
     }
 
     private static void theStoreIsGraphed(TestNode leader) throws Exception {
-        leader.answer("/v2/keys/none");
-        leader.answer("/v2/keys/?recursive=true");
-        assertThat(leader.answer("/metrics"))
+        leader.fetch("/v2/keys/none");
+        leader.fetch("/v2/keys/?recursive=true");
+        assertThat(leader.fetch("/metrics"))
                 .contains("etcd_debugging_store_writes_total{action=\"set\"} " + WRITES + "\n")
                 .contains("etcd_debugging_store_reads_total{action=\"get\"} 1\n")
                 .contains("etcd_debugging_store_reads_total{action=\"getRecursive\"} 1\n")
@@ -84,7 +84,7 @@ final class V2StatsClusterTest {
 
     private static String of(TestNode node, String path) {
         try {
-            return node.answer(path);
+            return node.fetch(path);
         } catch (IOException | InterruptedException e) {
             throw new IllegalStateException(e);
         }

@@ -10,13 +10,13 @@ import org.jspecify.annotations.Nullable;
  * A polling wait, with a timeout, for the effects of other threads and nodes.
  */
 public final class Eventually {
-    private static final Duration LIMIT = Duration.ofMinutes(2);
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
     private static final long FIRST_STEP_NANOS = 10_000_000;
 
     /**
  * The backoff limit: on a busy machine, frequent polling itself causes the delay.
  */
-    private static final long LONGEST_STEP_NANOS = 80_000_000;
+    private static final long MAX_STEP_NANOS = 80_000_000;
 
     private Eventually() {}
 
@@ -38,10 +38,10 @@ public final class Eventually {
  * @param what a description for the failure message
  */
     public static void eventually(String what, Condition condition) {
-        long deadline = Time.SYSTEM.deadline(LIMIT);
+        long deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
         @Nullable Exception last = null;
         long step = FIRST_STEP_NANOS;
-        while (!Time.SYSTEM.isPast(deadline)) {
+        while (!TimeSource.SYSTEM.isPast(deadline)) {
             try {
                 if (condition.holds()) {
                     return;
@@ -54,8 +54,8 @@ public final class Eventually {
             if (Thread.currentThread().isInterrupted()) {
                 fail("interrupted before " + what + " happened", last);
             }
-            step = Math.min(step + step / 4, LONGEST_STEP_NANOS);
+            step = Math.min(step + step / 4, MAX_STEP_NANOS);
         }
-        fail(what + " did not happen within " + LIMIT, last);
+        fail(what + " did not happen within " + TIMEOUT, last);
     }
 }

@@ -43,7 +43,7 @@ final class UrlSetTest {
                         + "parse \"http://127.8. 0.9:1\": invalid character \" \" in host name",
                 "http://h:99999|parse \"http://h:99999\": invalid port \":99999\" after host",
             })
-    void aBadUrlIsRefusedInEtcdsWords(String url, String message) {
+    void aBadUrlIsRejectedWithEtcdsMessage(String url, String message) {
         assertThatThrownBy(() -> UrlSet.parse(url))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessage(message.strip().endsWith("unixs:") ? message.strip() + " " : message);

@@ -24,7 +24,7 @@ import turtlelab.node.base.Bytes;
  * Tests that trees of every height round-trip, and that format violations are rejected.
  */
 class BoltFileTest {
-    private static final int FIRST_LEAF = 4 * Page.SIZE;
+    private static final int FIRST_LEAF = 4 * BoltPage.SIZE;
 
     @TempDir private Path folder;
 
@@ -32,10 +32,10 @@ class BoltFileTest {
     @CsvSource({"0,8,0", "1,8,0", "3000,8,100", "400,1000,3000", "5,8,300000", "60,9000,0"})
     void whatWasWrittenIsReadAgain(int count, int keyBytes, int valueBytes) throws IOException {
         var content = content(count, keyBytes, i -> valueBytes * (i % 3) / 2);
-        var told = new Told(new ArrayList<>());
-        content.tell(told);
+        var recordingSink = new RecordingSink(new ArrayList<>());
+        content.writeTo(recordingSink);
 
-        assertThat(read(written(content))).isEqualTo(told.all());
+        assertThat(read(written(content))).isEqualTo(recordingSink.all());
     }
 
     @Test
@@ -55,15 +55,15 @@ class BoltFileTest {
     void aPageThatPointsAtItselfEndsWithAnError() throws IOException {
         var file = usual();
         var branch = branches(file).getFirst();
-        file.putLong(branch + Page.HEAD + 8, branch / Page.SIZE);
+        file.putLong(branch + BoltPage.HEADER + 8, branch / BoltPage.SIZE);
 
-        assertRefused(file, "page " + branch / Page.SIZE + " is reached twice");
+        assertRefused(file, "page " + branch / BoltPage.SIZE + " is reached twice");
     }
 
     @Test
     void aPageBeyondTheEndIsRefused() throws IOException {
         var file = usual();
-        assertRefused(file.putLong(branches(file).getFirst() + Page.HEAD + 8, 9999), "page 9999");
+        assertRefused(file.putLong(branches(file).getFirst() + BoltPage.HEADER + 8, 9999), "page 9999");
     }
 
     @Test
@@ -78,22 +78,22 @@ class BoltFileTest {
     @Test
     void keysOutOfOrderAreRefused() throws IOException {
         var file = usual();
-        var element = FIRST_LEAF + Page.HEAD;
+        var element = FIRST_LEAF + BoltPage.HEADER;
         assertRefused(file.put(element + file.getInt(element + 4), (byte) 9), "out of order");
     }
 
     @Test
     void aValueThatIsLongerThanItsPageIsRefused() throws IOException {
-        assertRefused(usual().putInt(FIRST_LEAF + Page.HEAD + 12, -1), "beyond its end");
+        assertRefused(usual().putInt(FIRST_LEAF + BoltPage.HEADER + 12, -1), "beyond its end");
     }
 
     @Test
     void aDamagedFirstPageIsNotMadeUpForByTheOther() throws IOException {
-        assertRefused(usual().put(Page.SIZE + 60, (byte) 1), "page 1 has a wrong checksum");
+        assertRefused(usual().put(BoltPage.SIZE + 60, (byte) 1), "page 1 has a wrong checksum");
     }
 
     @Test
-    void aFileThatWasCutSaysHowMuchIsMissing() throws IOException {
+    void aTruncatedFileReportsHowMuchIsMissing() throws IOException {
         var file = usual();
         assertRefused(
                 ByteBuffer.wrap(Arrays.copyOf(bytes(file), 9000)),
@@ -101,7 +101,7 @@ class BoltFileTest {
     }
 
     @Test
-    void aWriterThatIsAtWorkIsNoticed() throws IOException {
+    void aConcurrentWriterIsDetected() throws IOException {
         var path = Files.write(folder.resolve("db"), bytes(usual()));
         try (var channel = FileChannel.open(path)) {
             var file = BoltFile.open(channel);
@@ -111,10 +111,10 @@ class BoltFileTest {
         }
     }
 
-    private void assertRefused(ByteBuffer file, String words) {
+    private void assertRefused(ByteBuffer file, String message) {
         assertThatThrownBy(() -> read(file))
-                .isInstanceOf(Damaged.class)
-                .hasMessageContaining(words);
+                .isInstanceOf(CorruptBoltException.class)
+                .hasMessageContaining(message);
     }
 
     private static ByteBuffer usual() throws IOException {
@@ -153,24 +153,24 @@ class BoltFileTest {
  * The offsets of the branch pages.
  */
     private static List<Integer> branches(ByteBuffer file) {
-        return IntStream.iterate(0, at -> at < file.capacity(), at -> at + Page.SIZE)
+        return IntStream.iterate(0, at -> at < file.capacity(), at -> at + BoltPage.SIZE)
                 .filter(
                         at ->
-                                file.getLong(at) == at / Page.SIZE
-                                        && file.getShort(at + 8) == Page.BRANCH)
+                                file.getLong(at) == at / BoltPage.SIZE
+                                        && file.getShort(at + 8) == BoltPage.BRANCH)
                 .boxed()
                 .toList();
     }
 
     private List<Bytes> read(ByteBuffer file) throws IOException {
-        var told = new Told(new ArrayList<>());
+        var recordingSink = new RecordingSink(new ArrayList<>());
         try (var channel = FileChannel.open(Files.write(folder.resolve("db"), bytes(file)))) {
-            BoltFile.open(channel).read(told);
+            BoltFile.open(channel).read(recordingSink);
         }
-        return told.all();
+        return recordingSink.all();
     }
 
-    private record Told(List<Bytes> all) implements BoltSink {
+    private record RecordingSink(List<Bytes> all) implements BoltSink {
         @Override
         public void bucket(Bytes name) {
             all.add(name);

@@ -13,7 +13,7 @@ import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.discovery.BootstrapDecision.Found;
+import turtlelab.node.discovery.BootstrapDecision.NewCluster;
 import turtlelab.node.discovery.BootstrapDecision.Join;
 import turtlelab.node.discovery.BootstrapDecision.Refused;
 import turtlelab.node.discovery.BootstrapDecision.Restart;
@@ -26,31 +26,31 @@ final class BootstrapTest {
                     + "turtle3=http://10.0.0.4:2380";
     private static final MemberId TURTLE1 = MemberId.ofHex("ee274cacce804b21");
 
-    private RemoteCluster.@Nullable Picture running;
-    private final List<RemoteCluster.Picture> slower = new ArrayList<>();
+    private RemoteCluster.@Nullable ClusterInfo running;
+    private final List<RemoteCluster.ClusterInfo> slower = new ArrayList<>();
     private final List<String> asked = new ArrayList<>();
 
     @Test
-    void whoStartedBeforeIsWhoHeWas() {
-        var identity = new Identity(new ClusterId(1), new MemberId(2), "x", List.of());
+    void aRestartedNodeKeepsItsIdentity() {
+        var identity = new NodeIdentity(new ClusterId(1), new MemberId(2), "x", List.of());
         assertThat(bootstrap().decide(flags("other", "junk", false), Optional.of(identity)))
                 .isEqualTo(new Restart(identity));
     }
 
     @Test
     void aNewClusterHasTheIdentitiesOfTheFirstSeed() {
-        var identity = ((Found) decide(flags("turtle1", THREE, false))).identity();
+        var identity = ((NewCluster) decide(flags("turtle1", THREE, false))).identity();
         assertThat(identity.member()).isEqualTo(TURTLE1);
-        assertThat(identity.founders())
+        assertThat(identity.initialMembers())
                 .extracting(peer -> peer.id().hex())
                 .containsExactly("aeb6950c050a83f3", "ee274cacce804b21", "fe9c64eaf3991d47");
-        assertThat(identity.founders()).allMatch(Peer::voter);
+        assertThat(identity.initialMembers()).allMatch(Peer::voter);
         assertThat(asked).containsExactly("http://10.0.0.3:2380", "http://10.0.0.4:2380");
     }
 
     @Test
     void aWipedMemberIsRefusedAndToldWhatToDo() {
-        running = picture(member(TURTLE1, "turtle1", "http://10.0.0.2:2380", "http://c:1"));
+        running = clusterInfo(member(TURTLE1, "turtle1", "http://10.0.0.2:2380", "http://c:1"));
         assertThat(refusal(flags("turtle1", THREE, false)))
                 .startsWith("member ee274cacce804b21 has already been bootstrapped\n")
                 .contains("etcdctl member remove ee274cacce804b21")
@@ -58,9 +58,9 @@ final class BootstrapTest {
     }
 
     @Test
-    void aFounderThatNeverStartedMayStartLate() {
-        running = picture(member(TURTLE1, "", "http://10.0.0.2:2380", ""));
-        assertThat(decide(flags("turtle1", THREE, false))).isInstanceOf(Found.class);
+    void anInitialMemberThatNeverStartedMayStartLate() {
+        running = clusterInfo(member(TURTLE1, "", "http://10.0.0.2:2380", ""));
+        assertThat(decide(flags("turtle1", THREE, false))).isInstanceOf(NewCluster.class);
     }
 
     @Test
@@ -92,7 +92,7 @@ final class BootstrapTest {
     @Test
     void namesOfTheSameAddressAreTheSameUrl() {
         var list = "turtle1=http://turtle1:2380";
-        assertThat(decide(flags("turtle1", list, false))).isInstanceOf(Found.class);
+        assertThat(decide(flags("turtle1", list, false))).isInstanceOf(NewCluster.class);
     }
 
     @Test
@@ -129,16 +129,16 @@ final class BootstrapTest {
     }
 
     @Test
-    void whoWasAddedJoinsUnderTheIdentityThatTheClusterGave() {
+    void anAddedMemberJoinsWithTheIdThatTheClusterAssigned() {
         running =
-                picture(
+                clusterInfo(
                         member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
                         member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(decide(flags("turtle1", list, true)))
                 .isEqualTo(
                         new Join(
-                                new Identity(
+                                new NodeIdentity(
                                         new ClusterId(0xc1),
                                         new MemberId(8),
                                         "turtle1",
@@ -146,9 +146,9 @@ final class BootstrapTest {
     }
 
     @Test
-    void whoJoinsUnderTheNameOfAnotherMemberIsRefused() {
+    void joiningWithAnotherMembersNameIsRejected() {
         running =
-                picture(
+                clusterInfo(
                         member(new MemberId(7), "turtle1", "http://10.0.0.3:2380", "http://c:1"),
                         member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
         var list = "other=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
@@ -157,15 +157,15 @@ final class BootstrapTest {
     }
 
     @Test
-    void whoJoinsWithoutAnAnsweringMemberIsRefused() {
+    void joiningFailsWhenNoMemberResponds() {
         assertThat(refusal(flags("turtle1", THREE, true)))
                 .isEqualTo(
                         "no response from http://10.0.0.3:2380, http://10.0.0.4:2380 (cannot fetch cluster info from peer urls: could not retrieve cluster information from the given URLs)");
     }
 
     @Test
-    void whoWasNeverAddedIsToldToBeAddedFirst() {
-        running = picture(member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"));
+    void joiningWithoutMemberAddSuggestsIt() {
+        running = clusterInfo(member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
                 .isEqualTo(
@@ -173,9 +173,9 @@ final class BootstrapTest {
     }
 
     @Test
-    void aListThatLacksMembersIsToldWhichInOneLine() {
+    void missingMembersAreReportedInOneLine() {
         running =
-                picture(
+                clusterInfo(
                         member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
                         member(new MemberId(8), "", "http://10.0.0.2:2380", ""),
                         member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:2"));
@@ -187,9 +187,9 @@ final class BootstrapTest {
     }
 
     @Test
-    void whoJoinsWithAnotherUrlThanWasAddedIsToldBoth() {
+    void aPeerUrlMismatchReportsBothUrls() {
         running =
-                picture(
+                clusterInfo(
                         member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
                         member(new MemberId(8), "", "http://10.0.0.9:2380", ""));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
@@ -200,7 +200,7 @@ final class BootstrapTest {
 
     @Test
     void namesOfTheSameAddressAreTheSameMember() {
-        running = picture(member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
+        running = clusterInfo(member(new MemberId(8), "", "http://10.0.0.2:2380", ""));
         assertThat(decide(flags("turtle1", "turtle1=http://turtle1:2380", true)))
                 .isInstanceOf(Join.class);
     }
@@ -208,7 +208,7 @@ final class BootstrapTest {
     @Test
     void aWipedMemberMayNotJoinUnderItsOldIdentity() {
         running =
-                picture(
+                clusterInfo(
                         member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1"),
                         member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
@@ -217,10 +217,10 @@ final class BootstrapTest {
     }
 
     @Test
-    void whoWasAddedJoinsThoughTheQuickestMemberDoesNotKnowItYet() {
+    void anAddedMemberJoinsEvenIfTheFirstResponseIsStale() {
         var old = member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1");
-        running = picture(old);
-        slower.add(picture(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
+        running = clusterInfo(old);
+        slower.add(clusterInfo(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(decide(flags("turtle1", list, true)))
                 .isInstanceOfSatisfying(
@@ -232,11 +232,11 @@ final class BootstrapTest {
     void aWipedMemberIsNotLetInByOneThatMissedItsStart() {
         var old = member(new MemberId(7), "a", "http://10.0.0.3:2380", "http://c:1");
         running =
-                picture(
+                clusterInfo(
                         old,
                         member(new MemberId(8), "turtle1", "http://10.0.0.2:2380", "http://c:2"),
                         member(new MemberId(9), "b", "http://10.0.0.9:2380", "http://c:3"));
-        slower.add(picture(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
+        slower.add(clusterInfo(old, member(new MemberId(8), "", "http://10.0.0.2:2380", "")));
         var list = "a=http://10.0.0.3:2380,turtle1=http://10.0.0.2:2380";
         assertThat(refusal(flags("turtle1", list, true)))
                 .startsWith("member 8 has already been bootstrapped");
@@ -253,19 +253,19 @@ final class BootstrapTest {
     private Bootstrap bootstrap() {
         UrlComparison.Resolver hosts =
                 host -> host.equals("turtle1") ? Optional.of("10.0.0.2") : Optional.empty();
-        return new Bootstrap(new Others(), new UrlComparison(hosts));
+        return new Bootstrap(new FakeRemoteCluster(), new UrlComparison(hosts));
     }
 
-    private final class Others implements RemoteCluster {
+    private final class FakeRemoteCluster implements RemoteCluster {
         @Override
-        public Optional<Picture> ask(List<HttpUrl> peers) {
+        public Optional<ClusterInfo> fetchFirst(List<HttpUrl> peers) {
             peers.forEach(peer -> asked.add(peer.toString()));
             return Optional.ofNullable(running);
         }
 
         @Override
-        public List<Picture> askAll(List<HttpUrl> peers) {
-            return Stream.concat(ask(peers).stream(), slower.stream()).toList();
+        public List<ClusterInfo> fetchAll(List<HttpUrl> peers) {
+            return Stream.concat(fetchFirst(peers).stream(), slower.stream()).toList();
         }
     }
 
@@ -277,8 +277,8 @@ final class BootstrapTest {
                 existing);
     }
 
-    private static RemoteCluster.Picture picture(MemberInfo... members) {
-        return new RemoteCluster.Picture(new ClusterId(0xc1), List.of(members));
+    private static RemoteCluster.ClusterInfo clusterInfo(MemberInfo... members) {
+        return new RemoteCluster.ClusterInfo(new ClusterId(0xc1), List.of(members));
     }
 
     private static MemberInfo member(MemberId id, String name, String peerUrl, String clientUrl) {

@@ -15,8 +15,8 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Peer;
 
 final class DataDirTest {
-    private static final Identity IDENTITY =
-            new Identity(
+    private static final NodeIdentity IDENTITY =
+            new NodeIdentity(
                     new ClusterId(-5),
                     new MemberId(-7),
                     "a b",
@@ -27,7 +27,7 @@ final class DataDirTest {
     @TempDir Path directory;
 
     @Test
-    void thatOfEtcdIsNamedAndLeftAsItIs() throws IOException {
+    void anEtcdDataDirIsRejectedAndLeftUnchanged() throws IOException {
         var snap = Files.createDirectories(directory.resolve("member/snap"));
         var database = Files.createFile(snap.resolve("db"));
 
@@ -49,7 +49,7 @@ final class DataDirTest {
     void anIdentityIsReadAsItWasWritten() throws IOException {
         try (var data = DataDir.open(directory.resolve("d"))) {
             assertThat(data.identity()).isEmpty();
-            data.identify(IDENTITY);
+            data.writeIdentity(IDENTITY);
             assertThat(data.identity()).contains(IDENTITY);
         }
     }
@@ -57,7 +57,7 @@ final class DataDirTest {
     @Test
     void aDamagedIdentityIsRefused() throws IOException {
         try (var data = DataDir.open(directory.resolve("d"))) {
-            data.identify(IDENTITY);
+            data.writeIdentity(IDENTITY);
             var file = data.member().resolve("identity");
             Files.writeString(file, Files.readString(file).replace("a b", "a c"));
             assertThatThrownBy(data::identity).hasMessageContaining("identity is damaged");
@@ -65,7 +65,7 @@ final class DataDirTest {
     }
 
     @Test
-    void nobodyElseMayLookInside() throws IOException {
+    void onlyTheOwnerHasAccess() throws IOException {
         var path = Files.createDirectory(directory.resolve("d"));
         Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
         DataDir.open(path).close();
@@ -77,7 +77,7 @@ final class DataDirTest {
     void aSecondUserOfTheDirectoryIsRefused() throws IOException {
         try (var _ = DataDir.open(directory)) {
             assertThatThrownBy(() -> DataDir.open(directory))
-                    .isInstanceOf(DataDir.Unusable.class)
+                    .isInstanceOf(DataDir.UnusableException.class)
                     .hasMessageContaining("holds the file lock");
         }
         DataDir.open(directory).close();

@@ -93,7 +93,7 @@ class EtcdErrorTest {
             """;
 
     @Test
-    void everyRefusalHasEtcdsCodeAndText() {
+    void everyErrorHasEtcdsCodeAndText() {
         assertThat(Arrays.stream(EtcdError.values()).map(it -> it.code() + " " + it.text()))
                 .containsExactlyInAnyOrderElementsOf(
                         Stream.of(THEIRS, OURS).flatMap(String::lines).toList());

@@ -13,18 +13,18 @@ import java.util.List;
 import java.util.Random;
 import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.house.Layers;
-import turtlelab.join.house.TopDown;
+import turtlelab.join.house.PackageLayers;
+import turtlelab.join.house.LayeringRules;
 
 /**
  * Tests the dependency rules between the node's packages.
  */
-class ArchitectureTest implements TopDown {
+class ArchitectureTest implements LayeringRules {
 
     private static final String NODE = "turtlelab.node.";
 
-    private static final Layers LAYERS =
-            Layers.of(
+    private static final PackageLayers LAYERS =
+            PackageLayers.of(
                     NODE,
                     List.of("app"),
                     List.of("http", "lab"),
@@ -41,12 +41,12 @@ class ArchitectureTest implements TopDown {
     private static final JavaClasses CLASSES = LAYERS.classes();
 
     @Override
-    public Layers layers() {
+    public PackageLayers layers() {
         return LAYERS;
     }
 
     @Test
-    void theStateNeverAsksTheTimeOrChance() {
+    void theStateUsesNoClockOrRandomness() {
         noClasses()
                 .that()
                 .resideInAPackage(NODE + "state..")
@@ -65,7 +65,7 @@ class ArchitectureTest implements TopDown {
     }
 
     @Test
-    void theStateAndRaftsCoreKnowNoLibraryNoFileAndNoThread() {
+    void theStateAndRaftCoreUseNoLibraryFileOrThread() {
         noClasses()
                 .that()
                 .resideInAnyPackage(NODE + "state..", NODE + "consensus.raft..")

@@ -22,24 +22,24 @@ final class InterruptRule {
             Map.of(
                     "grpc/server/RpcServer.java", "gRPC ends connections, and interrupts nobody",
                     "grpc/practice/TrainingLoad.java", "gRPC ends connections, and interrupts nobody",
-                    "http/gateway/Reading.java", "only while the thread waits for its client");
+                    "http/gateway/StreamRequestReader.java", "only while the thread waits for its client");
 
     private InterruptRule() {}
 
-    static List<Finding> check(Source source) {
+    static List<RuleViolation> check(SourceFile source) {
         if (!source.isJava() || !source.has("src/main/java/turtlelab/node")) {
             return List.of();
         }
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<RuleViolation>();
         var code = JavaText.codeOf(source.text());
         for (var found = INTERRUPT.matcher(code); found.find(); ) {
             var line = (int) code.substring(0, found.start()).lines().count();
-            findings.add(source.finding(line, "interrupts a thread that may read the store"));
+            findings.add(source.violation(line, "interrupts a thread that may read the store"));
         }
         return isAllowed(source) && findings.size() == 1 ? List.of() : findings;
     }
 
-    private static boolean isAllowed(Source source) {
+    private static boolean isAllowed(SourceFile source) {
         return ALLOWED.keySet().stream().anyMatch(source.unixPath()::endsWith);
     }
 }

@@ -8,7 +8,7 @@ class InterruptRuleTest {
     private static final String MAIN = "node/src/main/java/turtlelab/node/";
 
     @Test
-    void whoInterruptsAnotherThreadIsFound() {
+    void interruptingAnotherThreadIsReported() {
         assertThat(InterruptRule.check(main("\nthread.interrupt();")))
                 .hasToString("[" + MAIN + "A.java:2: interrupts a thread that may read the store]");
         assertThat(InterruptRule.check(main("threads.forEach(Thread::interrupt);"))).hasSize(1);
@@ -17,27 +17,27 @@ class InterruptRuleTest {
     }
 
     @Test
-    void whoPassesAnInterruptOnOrEndsByWaitingIsNot() {
+    void restoringTheInterruptFlagOrStoppingGracefullyIsAllowed() {
         assertThat(InterruptRule.check(main("Thread.currentThread().interrupt();"))).isEmpty();
         assertThat(InterruptRule.check(main("pool.shutdown(); // no shutdownNow()"))).isEmpty();
         assertThat(InterruptRule.check(main("if (Thread.interrupted()) {}"))).isEmpty();
     }
 
     @Test
-    void aReasonIsGoodForOneInterruptAlone() {
-        var path = MAIN + "http/gateway/Reading.java";
-        assertThat(InterruptRule.check(new Source(path, "reader.interrupt();"))).isEmpty();
-        assertThat(InterruptRule.check(new Source(path, "a.interrupt(); b.interrupt();")))
+    void anExemptionCoversOnlyOneInterrupt() {
+        var path = MAIN + "http/gateway/StreamRequestReader.java";
+        assertThat(InterruptRule.check(new SourceFile(path, "reader.interrupt();"))).isEmpty();
+        assertThat(InterruptRule.check(new SourceFile(path, "a.interrupt(); b.interrupt();")))
                 .hasSize(2);
     }
 
     @Test
     void otherProgramsMayEndTheirThreadsAsTheyLike() {
-        var tool = new Source("labctl/src/main/java/turtlelab/labctl/A.java", "t.interrupt();");
+        var tool = new SourceFile("labctl/src/main/java/turtlelab/labctl/A.java", "t.interrupt();");
         assertThat(InterruptRule.check(tool)).isEmpty();
     }
 
-    private static Source main(String text) {
-        return new Source(MAIN + "A.java", text);
+    private static SourceFile main(String text) {
+        return new SourceFile(MAIN + "A.java", text);
     }
 }

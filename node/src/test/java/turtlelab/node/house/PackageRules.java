@@ -12,32 +12,32 @@ import java.util.TreeMap;
 /** The rule that every package has a package-info.java. */
 final class PackageRules {
 
-    private static final String PURPOSE = "package-info.java";
+    private static final String PACKAGE_INFO = "package-info.java";
 
     private PackageRules() {}
 
     /**
  * A test package may rely on the package-info of the main package with the same name.
  */
-    static List<Finding> introduced(List<Source> sources) {
-        var introduced =
+    static List<RuleViolation> documented(List<SourceFile> sources) {
+        var documented =
                 sources.stream()
-                        .filter(PackageRules::isPurpose)
+                        .filter(PackageRules::isPackageInfo)
                         .map(source -> nameOf(source.path().getParent()))
                         .collect(toSet());
         return packages(sources).keySet().stream()
-                .filter(folder -> !introduced.contains(nameOf(folder)))
-                .map(folder -> new Finding(folder, 1, "no " + PURPOSE))
+                .filter(folder -> !documented.contains(nameOf(folder)))
+                .map(folder -> new RuleViolation(folder, 1, "no " + PACKAGE_INFO))
                 .toList();
     }
 
-    private static boolean isPurpose(Source source) {
-        return source.name().equals(PURPOSE);
+    private static boolean isPackageInfo(SourceFile source) {
+        return source.name().equals(PACKAGE_INFO);
     }
 
-    private static Map<Path, List<Source>> packages(List<Source> sources) {
+    private static Map<Path, List<SourceFile>> packages(List<SourceFile> sources) {
         return sources.stream()
-                .filter(Source::isJava)
+                .filter(SourceFile::isJava)
                 .filter(source -> source.has("src/main/java") || source.has("src/test/java"))
                 .collect(groupingBy(source -> source.path().getParent(), TreeMap::new, toList()));
     }

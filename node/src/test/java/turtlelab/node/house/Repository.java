@@ -15,7 +15,7 @@ import java.util.Set;
 /** The working tree this test runs in: all modules, without what builds and labs leave behind. */
 public record Repository(Path root) {
 
-    private static final Set<String> NOT_OURS =
+    private static final Set<String> EXCLUDED =
             Set.of(".git", ".lab", ".vagrant", ".idea", "target");
 
     /** Looks upwards from the current folder; Maven runs tests in the module's. */
@@ -41,15 +41,15 @@ public record Repository(Path root) {
     }
 
     /** Every text file but Maven's own wrapper. */
-    List<Source> sources() throws IOException {
-        var sources = new ArrayList<Source>();
+    List<SourceFile> sources() throws IOException {
+        var sources = new ArrayList<SourceFile>();
         Files.walkFileTree(
                 root,
                 new SimpleFileVisitor<>() {
                     @Override
                     public FileVisitResult preVisitDirectory(
                             Path folder, BasicFileAttributes unused) {
-                        return NOT_OURS.contains(folder.getFileName().toString())
+                        return EXCLUDED.contains(folder.getFileName().toString())
                                         || folder.getFileName().toString().startsWith(".lab-")
                                 ? FileVisitResult.SKIP_SUBTREE
                                 : FileVisitResult.CONTINUE;
@@ -69,9 +69,9 @@ public record Repository(Path root) {
         return file.getFileName().toString().startsWith("mvnw");
     }
 
-    private void add(Path file, List<Source> sources) throws IOException {
+    private void add(Path file, List<SourceFile> sources) throws IOException {
         try {
-            sources.add(new Source(root.relativize(file), Files.readString(file)));
+            sources.add(new SourceFile(root.relativize(file), Files.readString(file)));
         } catch (MalformedInputException _) {
             // Not text: no rule reads it.
         }

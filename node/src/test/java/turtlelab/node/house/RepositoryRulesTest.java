@@ -12,21 +12,21 @@ class RepositoryRulesTest {
     private static final String TEST = "node/src/test/java/turtlelab/node/state/";
 
     @Test
-    void aPackageWithoutAPurposeIsFound() {
-        var bare = new Source(MAIN + "A.java", "");
-        var test = new Source(TEST + "ATest.java", "");
-        var purpose = new Source(MAIN + "package-info.java", "");
-        assertThat(PackageRules.introduced(List.of(bare, test))).hasSize(2);
-        assertThat(PackageRules.introduced(List.of(bare, test, purpose))).isEmpty();
+    void aMissingPackageInfoIsFound() {
+        var bare = new SourceFile(MAIN + "A.java", "");
+        var test = new SourceFile(TEST + "ATest.java", "");
+        var purpose = new SourceFile(MAIN + "package-info.java", "");
+        assertThat(PackageRules.documented(List.of(bare, test))).hasSize(2);
+        assertThat(PackageRules.documented(List.of(bare, test, purpose))).isEmpty();
     }
 
     @Test
     void aLinkToAFileThatIsGoneIsFound() {
         var rule = new LinkRule(path -> path.equals(Path.of("docs/b.md")), _ -> "# Part");
-        assertThat(rule.check(new Source("docs/a.md", "[b](b.md) [b](../docs/b.md#part)")))
+        assertThat(rule.check(new SourceFile("docs/a.md", "[b](b.md) [b](../docs/b.md#part)")))
                 .isEmpty();
-        assertThat(rule.check(new Source("docs/a.md", "see [x](https://x.org/#y)"))).isEmpty();
-        assertThat(rule.check(new Source("docs/a.md", "\n[b](b.md) [c](c.md)")))
+        assertThat(rule.check(new SourceFile("docs/a.md", "see [x](https://x.org/#y)"))).isEmpty();
+        assertThat(rule.check(new SourceFile("docs/a.md", "\n[b](b.md) [c](c.md)")))
                 .hasToString("[docs/a.md:2: c.md is not there]");
     }
 
@@ -34,8 +34,8 @@ class RepositoryRulesTest {
     void aLinkToAHeadingThatIsGoneIsFound() {
         var rule = new LinkRule(_ -> true, _ -> "## `labctl up`: a lab, healed!\n## Why\n## Why");
         var good = "[a](b.md#labctl-up-a-lab-healed) [b](#why) [c](#why-1) [d](A.java#L1)";
-        assertThat(rule.check(new Source("docs/a.md", good))).isEmpty();
-        assertThat(rule.check(new Source("docs/a.md", "[a](b.md#how)\n[b](#why-2)")))
+        assertThat(rule.check(new SourceFile("docs/a.md", good))).isEmpty();
+        assertThat(rule.check(new SourceFile("docs/a.md", "[a](b.md#how)\n[b](#why-2)")))
                 .hasToString(
                         "[docs/a.md:1: docs/b.md has no heading #how,"
                                 + " docs/a.md:2: docs/a.md has no heading #why-2]");
@@ -43,16 +43,16 @@ class RepositoryRulesTest {
 
     @Test
     void aCommentInABlockIsNoHeading() {
-        assertThat(Headings.anchors("# A\n```console\n# b\n```\n# C")).containsExactly("a", "c");
+        assertThat(MarkdownAnchors.anchors("# A\n```console\n# b\n```\n# C")).containsExactly("a", "c");
     }
 
     @Test
-    void aCommandThatCiDoesNotTypeIsFound() {
+    void aCommandThatCiDoesNotRunIsFound() {
         var page = "```sh\nlabctl up\n```\n```console\n$ a\n```\n```\n$ b\n```\n$ c";
-        assertThat(SessionRule.check(new Source("docs/a.md", page)))
+        assertThat(ConsoleBlockRule.check(new SourceFile("docs/a.md", page)))
                 .hasToString(
                         "[docs/a.md:1: sh: nobody types it; console,"
                                 + " docs/a.md:8: a command, but its block is no console]");
-        assertThat(SessionRule.check(new Source("docs/decisions/a.md", page))).isEmpty();
+        assertThat(ConsoleBlockRule.check(new SourceFile("docs/decisions/a.md", page))).isEmpty();
     }
 }

@@ -7,13 +7,13 @@ import java.util.regex.Pattern;
 /** Rules that need nothing but the lines of a file. */
 final class TextRules {
 
-    static final int MOST_LINES = 400;
-    static final int MOST_COLUMNS = 100;
+    static final int MAX_LINES = 400;
+    static final int MAX_COLUMNS = 100;
 
     /**
  * Direct use of a clock, sleep or randomness that should be injected.
  */
-    private static final Pattern UNGIVEN =
+    private static final Pattern NOT_INJECTED =
             Pattern.compile(
                     "System\\.currentTimeMillis|System\\.nanoTime|Thread\\.sleep"
                             + "|new Random\\(|Math\\.random");
@@ -21,7 +21,7 @@ final class TextRules {
     /**
  * Tests may measure time and use seeded randomness, but never sleep.
  */
-    private static final Pattern UNGIVEN_IN_TESTS =
+    private static final Pattern NOT_INJECTED_IN_TESTS =
             Pattern.compile("Thread\\.sleep|new Random\\(\\)|Math\\.random");
 
     private static final Pattern LEFTOVER =
@@ -32,22 +32,22 @@ final class TextRules {
 
     private TextRules() {}
 
-    static List<Finding> shortFile(Source source) {
+    static List<RuleViolation> shortFile(SourceFile source) {
         var lines = source.lines().size();
-        if (lines <= MOST_LINES || !(source.isJava() || source.isScript() || source.is("feature")))
+        if (lines <= MAX_LINES || !(source.isJava() || source.isScript() || source.is("feature")))
             return List.of();
-        return List.of(source.finding(MOST_LINES + 1, lines + " lines in one file"));
+        return List.of(source.violation(MAX_LINES + 1, lines + " lines in one file"));
     }
 
     /** An import cannot be broken; every other line can. */
-    static List<Finding> shortLines(Source source) {
+    static List<RuleViolation> shortLines(SourceFile source) {
         if (!(source.isJava() || source.isScript())) return List.of();
-        var findings = new ArrayList<Finding>();
+        var findings = new ArrayList<RuleViolation>();
         var lines = source.lines();
         for (int i = 0; i < lines.size(); i++) {
             var line = lines.get(i);
-            if (line.length() > MOST_COLUMNS && !line.startsWith("import "))
-                findings.add(source.finding(i + 1, line.length() + " columns"));
+            if (line.length() > MAX_COLUMNS && !line.startsWith("import "))
+                findings.add(source.violation(i + 1, line.length() + " columns"));
         }
         return findings;
     }
@@ -55,13 +55,13 @@ final class TextRules {
     /**
  * Only {@code base} and the benchmark may use the system clock or randomness.
  */
-    static List<Finding> givenTimeAndChance(Source source) {
+    static List<RuleViolation> injectedTimeAndRandomness(SourceFile source) {
         if (!source.isJava() || source.has("base") || source.has("bench")) return List.of();
         var code = JavaText.codeOf(source.text());
-        return matches(source, code, source.isTest() ? UNGIVEN_IN_TESTS : UNGIVEN, "not handed in");
+        return matches(source, code, source.isTest() ? NOT_INJECTED_IN_TESTS : NOT_INJECTED, "not handed in");
     }
 
-    static List<Finding> noLeftovers(Source source) {
+    static List<RuleViolation> noLeftovers(SourceFile source) {
         if (source.is("md")) return List.of();
         return matches(source, source.text(), LEFTOVER, "without an issue number");
     }
@@ -69,19 +69,19 @@ final class TextRules {
     /**
  * Lab addresses appear only in {@code lab.yaml}.
  */
-    static List<Finding> noLabAddress(Source source) {
+    static List<RuleViolation> noLabAddress(SourceFile source) {
         if (!source.isMain()) return List.of();
         return matches(source, source.text(), LAB_ADDRESS, "an address of the lab");
     }
 
-    private static List<Finding> matches(
-            Source source, String text, Pattern pattern, String complaint) {
-        var findings = new ArrayList<Finding>();
+    private static List<RuleViolation> matches(
+            SourceFile source, String text, Pattern pattern, String message) {
+        var findings = new ArrayList<RuleViolation>();
         var lines = text.lines().toList();
         for (int i = 0; i < lines.size(); i++) {
             var matcher = pattern.matcher(lines.get(i));
             if (matcher.find())
-                findings.add(source.finding(i + 1, matcher.group() + ": " + complaint));
+                findings.add(source.violation(i + 1, matcher.group() + ": " + message));
         }
         return findings;
     }

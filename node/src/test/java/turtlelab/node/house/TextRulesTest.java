@@ -13,7 +13,7 @@ class TextRulesTest {
         assertThat(TextRules.shortFile(main("\n".repeat(400)))).isEmpty();
         assertThat(TextRules.shortFile(main("\n".repeat(401))))
                 .hasToString("[" + MAIN + ":401: 401 lines in one file]");
-        assertThat(TextRules.shortFile(new Source("LICENSE", "\n".repeat(900)))).isEmpty();
+        assertThat(TextRules.shortFile(new SourceFile("LICENSE", "\n".repeat(900)))).isEmpty();
     }
 
     @Test
@@ -25,22 +25,22 @@ class TextRulesTest {
     }
 
     @Test
-    void aClockThatNobodyHandedInIsFound() {
+    void aClockThatIsNotInjectedIsFound() {
         var reads = "class A { long a = System.nanoTime(); }";
-        assertThat(TextRules.givenTimeAndChance(main(reads))).hasSize(1);
-        assertThat(TextRules.givenTimeAndChance(main("Thread.sleep(1);"))).hasSize(1);
-        assertThat(TextRules.givenTimeAndChance(main("new Random(7)"))).hasSize(1);
-        assertThat(TextRules.givenTimeAndChance(new Source("a/src/main/java/x/base/A.java", reads)))
+        assertThat(TextRules.injectedTimeAndRandomness(main(reads))).hasSize(1);
+        assertThat(TextRules.injectedTimeAndRandomness(main("Thread.sleep(1);"))).hasSize(1);
+        assertThat(TextRules.injectedTimeAndRandomness(main("new Random(7)"))).hasSize(1);
+        assertThat(TextRules.injectedTimeAndRandomness(new SourceFile("a/src/main/java/x/base/A.java", reads)))
                 .isEmpty();
     }
 
     @Test
     void aTestMayMeasureTimeButNotSleep() {
         var path = "node/src/test/java/turtlelab/node/state/ATest.java";
-        assertThat(TextRules.givenTimeAndChance(new Source(path, "System.nanoTime();"))).isEmpty();
-        assertThat(TextRules.givenTimeAndChance(new Source(path, "new Random(seed)"))).isEmpty();
-        assertThat(TextRules.givenTimeAndChance(new Source(path, "Thread.sleep(5);"))).hasSize(1);
-        assertThat(TextRules.givenTimeAndChance(new Source(path, "new Random()"))).hasSize(1);
+        assertThat(TextRules.injectedTimeAndRandomness(new SourceFile(path, "System.nanoTime();"))).isEmpty();
+        assertThat(TextRules.injectedTimeAndRandomness(new SourceFile(path, "new Random(seed)"))).isEmpty();
+        assertThat(TextRules.injectedTimeAndRandomness(new SourceFile(path, "Thread.sleep(5);"))).hasSize(1);
+        assertThat(TextRules.injectedTimeAndRandomness(new SourceFile(path, "new Random()"))).hasSize(1);
     }
 
     @Test
@@ -49,8 +49,8 @@ class TextRulesTest {
                 "/* Thread.sleep( */ // Math.random\n"
                         + "var a = \"System.nanoTime()\"; var b = '\"'; "
                         + "var c = \"\\\"Math.random\";";
-        assertThat(TextRules.givenTimeAndChance(main(text))).isEmpty();
-        assertThat(TextRules.givenTimeAndChance(main("var c = '\\''; Thread.sleep(1); // '")))
+        assertThat(TextRules.injectedTimeAndRandomness(main(text))).isEmpty();
+        assertThat(TextRules.injectedTimeAndRandomness(main("var c = '\\''; Thread.sleep(1); // '")))
                 .hasSize(1);
     }
 
@@ -72,14 +72,14 @@ class TextRulesTest {
     @Test
     void anAddressOfTheLabInMainCodeIsFound() {
         assertThat(TextRules.noLabAddress(main("connect(\"10.0.0.2\");"))).hasSize(1);
-        assertThat(TextRules.noLabAddress(new Source("bootstrap/provision.sh", "ip=192.168.56.11")))
+        assertThat(TextRules.noLabAddress(new SourceFile("bootstrap/provision.sh", "ip=192.168.56.11")))
                 .hasSize(1);
         assertThat(TextRules.noLabAddress(main("connect(\"110.0.0.2\"); \"127.0.0.1\""))).isEmpty();
-        assertThat(TextRules.noLabAddress(new Source("lab.yaml", "vm: 10.0.0.2"))).isEmpty();
-        assertThat(TextRules.noLabAddress(new Source("docs/a.md", "10.0.0.2"))).isEmpty();
+        assertThat(TextRules.noLabAddress(new SourceFile("lab.yaml", "vm: 10.0.0.2"))).isEmpty();
+        assertThat(TextRules.noLabAddress(new SourceFile("docs/a.md", "10.0.0.2"))).isEmpty();
     }
 
-    private static Source main(String text) {
-        return new Source(MAIN, text);
+    private static SourceFile main(String text) {
+        return new SourceFile(MAIN, text);
     }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 class TidyTest {
 
     private static final Repository REPOSITORY = Repository.ofThisTest();
-    private static List<Source> sources;
+    private static List<SourceFile> sources;
 
     @BeforeAll
     static void readTheRepository() throws IOException {
@@ -29,55 +29,55 @@ class TidyTest {
 
     @Test
     void filesAreShort() {
-        assertKept(TextRules::shortFile);
+        assertNoViolations(TextRules::shortFile);
     }
 
     @Test
     void linesAreShort() {
-        assertKept(TextRules::shortLines);
+        assertNoViolations(TextRules::shortLines);
     }
 
     @Test
-    void timeAndChanceAreHandedIn() {
-        assertKept(TextRules::givenTimeAndChance);
+    void timeAndRandomnessAreInjected() {
+        assertNoViolations(TextRules::injectedTimeAndRandomness);
     }
 
     @Test
-    void nobodyInterruptsAThreadThatMayReadTheStore() {
-        assertKept(InterruptRule::check);
+    void threadsThatMayReadTheStoreAreNeverInterrupted() {
+        assertNoViolations(InterruptRule::check);
     }
 
     @Test
     void nothingIsLeftForLaterWithoutAnIssue() {
-        assertKept(TextRules::noLeftovers);
+        assertNoViolations(TextRules::noLeftovers);
     }
 
     @Test
-    void addressesOfTheLabStandInItsFileAlone() {
-        assertKept(TextRules::noLabAddress);
+    void labAddressesAppearOnlyInTheLabFile() {
+        assertNoViolations(TextRules::noLabAddress);
     }
 
     @Test
-    void methodsAreShortTypesAreNamedAndTestsAreAlive() {
-        assertThat(TreeRules.check(sources)).isEmpty();
+    void methodsAreShortTypeNamesAreSpecificAndTestsAreEnabled() {
+        assertThat(SyntaxRules.check(sources)).isEmpty();
     }
 
     @Test
     void linksInDocumentsLeadSomewhere() {
-        assertKept(new LinkRule(REPOSITORY::has, REPOSITORY::text));
+        assertNoViolations(new LinkRule(REPOSITORY::has, REPOSITORY::text));
     }
 
     @Test
-    void commandsOfTheManualAreTypedByCi() {
-        assertKept(SessionRule::check);
+    void commandsOfTheManualAreRunByCi() {
+        assertNoViolations(ConsoleBlockRule::check);
     }
 
     @Test
-    void packagesAreIntroduced() {
-        assertThat(PackageRules.introduced(sources)).isEmpty();
+    void packagesAreDocumented() {
+        assertThat(PackageRules.documented(sources)).isEmpty();
     }
 
-    private static void assertKept(Rule rule) {
+    private static void assertNoViolations(FileRule rule) {
         assertThat(sources.stream().flatMap(source -> rule.check(source).stream())).isEmpty();
     }
 }

@@ -16,19 +16,19 @@ class AccessRulesTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"ok.test", "ok.test:2379", "[::1]:2379", "[::1]"})
-    void aNameOnTheListIsAnsweredTo(String host) throws Exception {
+    void aWhitelistedHostIsServed(String host) throws Exception {
         try (var port = new TestPort(RequestLimits.STANDARD, STRICT)) {
-            assertThat(ask(port, "GET", "/version", host, "")).startsWith("HTTP/1.1 200 ");
+            assertThat(send(port, "GET", "/version", host, "")).startsWith("HTTP/1.1 200 ");
         }
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"GET /health", "OPTIONS /health", "GET /v2//keys", "POST /v3/kv/range"})
-    void anyOtherNameIsMisdirectedWhateverIsAsked(String request) throws Exception {
+    void anyOtherHostIsMisdirectedOnEveryRoute(String request) throws Exception {
         var words = request.split(" ", 2);
         try (var port = new TestPort(RequestLimits.STANDARD, STRICT)) {
             for (var host : new String[] {"bad.test:2379", "OK.test", "127.0.0.1", "[::2]"}) {
-                assertThat(ask(port, words[0], words[1], host, ""))
+                assertThat(send(port, words[0], words[1], host, ""))
                         .startsWith("HTTP/1.1 421 ")
                         .contains("--host-whitelist")
                         .doesNotContain("Access-Control");
@@ -37,26 +37,26 @@ class AccessRulesTest {
     }
 
     @Test
-    void onlyPagesOnTheListMayReadAnswers() throws Exception {
+    void onlyListedOriginsGetCorsHeaders() throws Exception {
         try (var port = new TestPort(RequestLimits.STANDARD, STRICT)) {
             for (var method : new String[] {"GET", "OPTIONS"}) {
-                assertThat(ask(port, method, "/version", "ok.test", "http://good.test:80"))
+                assertThat(send(port, method, "/version", "ok.test", "http://good.test:80"))
                         .startsWith("HTTP/1.1 200 ")
                         .contains("Access-Control-Allow-Origin: http://good.test:80\r\n")
                         .contains("Access-Control-Allow-Methods: POST, GET, OPTIONS, PUT, DELETE");
-                assertThat(ask(port, method, "/version", "ok.test", "http://bad.test:80"))
+                assertThat(send(port, method, "/version", "ok.test", "http://bad.test:80"))
                         .startsWith("HTTP/1.1 200 ")
                         .doesNotContain("Access-Control");
-                assertThat(ask(port, method, "/version", "ok.test", ""))
+                assertThat(send(port, method, "/version", "ok.test", ""))
                         .doesNotContain("Access-Control");
             }
         }
     }
 
     @Test
-    void withoutRulesEverybodyMayByAnyName() throws Exception {
+    void withoutRulesAnyOriginAndHostIsAllowed() throws Exception {
         try (var port = new TestPort()) {
-            assertThat(ask(port, "GET", "/version", "any.test", "http://any.test:80"))
+            assertThat(send(port, "GET", "/version", "any.test", "http://any.test:80"))
                     .startsWith("HTTP/1.1 200 ")
                     .contains("Access-Control-Allow-Origin: *\r\n");
         }
@@ -65,7 +65,7 @@ class AccessRulesTest {
     /**
  * Uses a raw socket, since HTTP clients do not allow setting the Host header.
  */
-    private static String ask(TestPort port, String method, String path, String host, String origin)
+    private static String send(TestPort port, String method, String path, String host, String origin)
             throws IOException {
         var from = origin.isEmpty() ? "" : "Origin: " + origin + "\r\n";
         var request =

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.RequestLimits;
 
 /**
@@ -22,13 +22,13 @@ class BadBodyTest {
     /**
  * One body of the maximum size uses the whole budget.
  */
-    private static final int ROOM = 1 << 20;
+    private static final int BUDGET_BYTES = 1 << 20;
 
     private TestPort port;
 
     @BeforeEach
     void open() throws Exception {
-        port = new TestPort(new RequestLimits(128, 1_572_864, ROOM, ROOM, Duration.ofSeconds(1)));
+        port = new TestPort(new RequestLimits(128, 1_572_864, BUDGET_BYTES, BUDGET_BYTES, Duration.ofSeconds(1)));
     }
 
     @AfterEach
@@ -58,7 +58,7 @@ class BadBodyTest {
             for (int i = 0; i < 200; i++) {
                 clients.add(client(HEAD + "Content-Length: 1073741824\r\n\r\n{"));
             }
-            var answer = HttpAnswer.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
+            var answer = TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
             assertThat(answer.status()).isEqualTo(200);
         } finally {
             for (var client : clients) {
@@ -68,8 +68,8 @@ class BadBodyTest {
     }
 
     @Test
-    void whoGetsNoShareOfTheMemoryIsToldToComeBackLater() throws Exception {
-        long longest = BodyBudget.LONGEST_BODY;
+    void aRequestThatGetsNoMemoryIsRejectedAsTooManyRequests() throws Exception {
+        long longest = BodyBudget.MAX_BODY_BYTES;
         try (var first = client(HEAD + "Content-Length: " + longest + "\r\n\r\n{")) {
             awaitNoMoreMemory();
             assertThat(first.getInputStream().available()).isZero();
@@ -83,22 +83,22 @@ class BadBodyTest {
  * Waits until the earlier requests have been admitted.
  */
     private void awaitNoMoreMemory() throws IOException {
-        long declared = BodyBudget.LONGEST_BODY;
-        long deadline = Time.SYSTEM.deadline(Duration.ofSeconds(60));
+        long declared = BodyBudget.MAX_BODY_BYTES;
+        long deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(60));
         String status;
         do {
             try (var late = client(HEAD + "Content-Length: " + declared + "\r\n\r\n{")) {
                 late.shutdownOutput(); // do not wait for a request that is admitted after all
                 status = statusLine(late);
             }
-        } while (!status.contains(" 429 ") && !Time.SYSTEM.isPast(deadline));
+        } while (!status.contains(" 429 ") && !TimeSource.SYSTEM.isPast(deadline));
         assertThat(status).contains(" 429 ");
     }
 
-    private Socket client(String words) throws IOException {
+    private Socket client(String request) throws IOException {
         var socket = new Socket(port.address().getAddress(), port.address().getPort());
         socket.setSoTimeout(15_000);
-        socket.getOutputStream().write(words.getBytes(StandardCharsets.US_ASCII));
+        socket.getOutputStream().write(request.getBytes(StandardCharsets.US_ASCII));
         return socket;
     }
 

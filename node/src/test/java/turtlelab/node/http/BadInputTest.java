@@ -91,10 +91,10 @@ class BadInputTest {
     @Test
     void anUnknownFilterOfAWatchFiltersNothing() throws Exception {
         var watch = WatchCreateRequest.newBuilder().setKey(A).addFiltersValue(NONSENSE);
-        var told = watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
-        assertThat(next(told).getCreated()).isTrue();
+        var responses = watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
+        assertThat(next(responses).getCreated()).isTrue();
         kv().put(PutRequest.newBuilder().setKey(A).build());
-        assertThat(next(told).getEventsCount()).isEqualTo(1);
+        assertThat(next(responses).getEventsCount()).isEqualTo(1);
     }
 
     @Test
@@ -109,10 +109,10 @@ class BadInputTest {
         assertRefused(
                 "etcdserver: mvcc: required revision has been compacted", () -> kv().compact(past));
         var watch = WatchCreateRequest.newBuilder().setKey(A).setStartRevision(-1);
-        var told = watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
-        assertThat(next(told).getCreated()).isTrue();
+        var responses = watched(WatchRequest.newBuilder().setCreateRequest(watch).build());
+        assertThat(next(responses).getCreated()).isTrue();
         kv().put(PutRequest.newBuilder().setKey(A).build());
-        var event = next(told);
+        var event = next(responses);
         assertThat(event.getEventsList()).hasSize(1);
         assertThat(event.getEvents(0).getKv().getVersion()).isEqualTo(2);
     }
@@ -128,8 +128,8 @@ class BadInputTest {
                                                 .build()));
         var nothingToCompare = Compare.newBuilder().setKey(ByteString.copyFromUtf8("none"));
         assertThat(kv().txn(comparing(nothingToCompare)).getSucceeded()).isTrue();
-        var told = watched(WatchRequest.getDefaultInstance());
-        assertThat(told.poll(50, TimeUnit.MILLISECONDS)).isNull();
+        var responses = watched(WatchRequest.getDefaultInstance());
+        assertThat(responses.poll(50, TimeUnit.MILLISECONDS)).isNull();
     }
 
     @Test
@@ -149,13 +149,13 @@ class BadInputTest {
     }
 
     private LinkedBlockingQueue<WatchResponse> watched(WatchRequest request) {
-        var told = new LinkedBlockingQueue<WatchResponse>();
+        var responses = new LinkedBlockingQueue<WatchResponse>();
         WatchGrpc.newStub(channel)
                 .watch(
                         new StreamObserver<>() {
                             @Override
                             public void onNext(WatchResponse answer) {
-                                told.add(answer);
+                                responses.add(answer);
                             }
 
                             @Override
@@ -165,12 +165,12 @@ class BadInputTest {
                             public void onCompleted() {}
                         })
                 .onNext(request);
-        return told;
+        return responses;
     }
 
-    private static WatchResponse next(LinkedBlockingQueue<WatchResponse> told)
+    private static WatchResponse next(LinkedBlockingQueue<WatchResponse> responses)
             throws InterruptedException {
-        var answer = told.poll(20, TimeUnit.SECONDS);
+        var answer = responses.poll(20, TimeUnit.SECONDS);
         assertThat(answer).as("an answer within twenty seconds").isNotNull();
         return answer;
     }

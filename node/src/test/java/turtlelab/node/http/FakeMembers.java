@@ -6,18 +6,18 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.member.Members;
+import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable;
 
 /**
- * A fake that sends membership changes straight to the replica, without checks. {@link #answerNext} overrides one result.
+ * A fake that sends membership changes straight to the replica, without checks. {@link #setNextResult} overrides one result.
  */
-public final class FakeMembers implements Members {
+public final class FakeMembers implements MemberService {
     private final Replica replica;
-    private Optional<Answer> next = Optional.empty();
-    private final List<CompletableFuture<Answer>> stalled = new ArrayList<>();
+    private Optional<Response> next = Optional.empty();
+    private final List<CompletableFuture<Response>> stalled = new ArrayList<>();
     private boolean stalls;
     private long nextId = 0xa1;
 
@@ -28,11 +28,11 @@ public final class FakeMembers implements Members {
     /**
  * Sets the result of the next change.
  */
-    synchronized void answerNext(Answer answer) {
-        next = Optional.of(answer);
+    synchronized void setNextResult(Response result) {
+        next = Optional.of(result);
     }
 
-    /** From now on requests for changes wait until {@link #goOn}. */
+    /** From now on requests for changes wait until {@link #resume}. */
     synchronized void stall() {
         stalls = true;
     }
@@ -45,10 +45,10 @@ public final class FakeMembers implements Members {
     /**
  * Completes all waiting requests with an unknown outcome.
  */
-    synchronized void goOn() {
+    synchronized void resume() {
         stalls = false;
-        var unknown = new Answer.Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT));
-        stalled.forEach(answer -> answer.complete(unknown));
+        var unknown = new Response.Failed(new Outcome.Change.Unknown(Outcome.Reason.TIMED_OUT));
+        stalled.forEach(result -> result.complete(unknown));
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class FakeMembers implements Members {
     }
 
     @Override
-    public synchronized CompletableFuture<Answer> add(List<String> peerUrls, boolean learner) {
+    public synchronized CompletableFuture<Response> add(List<String> peerUrls, boolean learner) {
         var id = new MemberId(nextId++);
         return change(
                 learner
@@ -71,41 +71,41 @@ public final class FakeMembers implements Members {
     }
 
     @Override
-    public CompletableFuture<Answer> remove(MemberId id) {
+    public CompletableFuture<Response> remove(MemberId id) {
         return change(new MembershipChange.Remove(id));
     }
 
     @Override
-    public CompletableFuture<Answer> update(MemberId id, List<String> peerUrls) {
+    public CompletableFuture<Response> update(MemberId id, List<String> peerUrls) {
         return change(new MembershipChange.Update(id, peerUrls));
     }
 
     @Override
-    public CompletableFuture<Answer> promote(MemberId id) {
+    public CompletableFuture<Response> promote(MemberId id) {
         return change(new MembershipChange.Promote(id));
     }
 
-    private synchronized CompletableFuture<Answer> change(MembershipChange change) {
+    private synchronized CompletableFuture<Response> change(MembershipChange change) {
         if (stalls) {
             stalled.add(new CompletableFuture<>());
             return stalled.getLast();
         }
         if (next.isPresent()) {
-            var answer = next.get();
+            var result = next.get();
             next = Optional.empty();
-            return CompletableFuture.completedFuture(answer);
+            return CompletableFuture.completedFuture(result);
         }
         var before = list().find(change.id());
-        return replica.change(change).thenApply(outcome -> answer(change, before, outcome));
+        return replica.change(change).thenApply(outcome -> result(change, before, outcome));
     }
 
-    private Answer answer(
+    private Response result(
             MembershipChange change,
             Optional<MemberTable.MemberInfo> before,
             Outcome.Change outcome) {
         return outcome instanceof Outcome.Change.Changed
-                ? new Answer.Changed(
+                ? new Response.Changed(
                         list().find(change.id()).or(() -> before).orElseThrow(), list())
-                : new Answer.Failed(outcome);
+                : new Response.Failed(outcome);
     }
 }

@@ -9,8 +9,8 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.member.Members;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.member.MemberService;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Rejection;
 
@@ -28,22 +28,22 @@ class GatewayTest {
     }
 
     @Test
-    void everyAnswerIsEtcdsToTheByte() throws Exception {
+    void everyResponseMatchesEtcdByteForByte() throws Exception {
         var recorded = recording();
         assertThat(recorded).hasSizeGreaterThan(60);
         for (var exchange : recorded) {
-            var answer = post(exchange.path(), exchange.request());
-            assertThat(answer.status() + " " + answer.body())
+            var response = post(exchange.path(), exchange.request());
+            assertThat(response.status() + " " + response.body())
                     .as("%s %s", exchange.path(), exchange.request())
-                    .isEqualTo(exchange.answer());
+                    .isEqualTo(exchange.response());
         }
     }
 
     @Test
-    void anAnswerTellsThatItCameFromGrpc() throws Exception {
-        var answer = post("/v3/kv/range", "{\"key\":\"YQ==\"}");
-        assertThat(answer.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
-        assertThat(answer.header("Content-Type")).isEqualTo("application/json");
+    void aResponseCarriesGrpcMetadataHeaders() throws Exception {
+        var response = post("/v3/kv/range", "{\"key\":\"YQ==\"}");
+        assertThat(response.header("Grpc-Metadata-Content-Type")).isEqualTo("application/grpc");
+        assertThat(response.header("Content-Type")).isEqualTo("application/json");
     }
 
     @Test
@@ -80,9 +80,9 @@ class GatewayTest {
         assertThat(refused.body()).contains("etcdserver: mvcc: database space exceeded");
         assertThat(post("/v3/maintenance/status", "{}").body())
                 .contains("\"errors\":[\"memberID:5 alarm:NOSPACE \"]");
-        assertThat(HttpAnswer.get(port.url() + "/health").body())
+        assertThat(TestHttpResponse.get(port.url() + "/health").body())
                 .contains("\"reason\":\"ALARM NOSPACE");
-        assertThat(HttpAnswer.get(port.url() + "/health?exclude=NOSPACE").body())
+        assertThat(TestHttpResponse.get(port.url() + "/health?exclude=NOSPACE").body())
                 .isEqualTo("{\"health\":\"true\"}");
         assertThat(alarm("DEACTIVATE", "NOSPACE")).isEqualTo(full);
         assertThat(alarm("DEACTIVATE", "NOSPACE")).isEqualTo("{}");
@@ -110,7 +110,7 @@ class GatewayTest {
     }
 
     @Test
-    void hashesTellOfWhichRevisions() throws Exception {
+    void hashesReportTheirRevisions() throws Exception {
         post("/v3/kv/put", "{\"key\":\"YQ==\"}");
         post("/v3/kv/put", "{\"key\":\"YQ==\"}");
         post("/v3/kv/compaction", "{\"revision\":2,\"physical\":true}");
@@ -131,37 +131,37 @@ class GatewayTest {
 
     @Test
     void onlyPostIsAllowed() throws Exception {
-        var answer = HttpAnswer.get(port.url() + "/v3/kv/range");
-        assertThat(answer.status()).isEqualTo(405);
-        assertThat(answer.body()).isEqualTo("Method Not Allowed\n");
+        var response = TestHttpResponse.get(port.url() + "/v3/kv/range");
+        assertThat(response.status()).isEqualTo(405);
+        assertThat(response.body()).isEqualTo("Method Not Allowed\n");
     }
 
     @Test
     void anUnknownCallIsNotFound() throws Exception {
-        var answer = post("/v3/kv/nothing", "{}");
-        assertThat(answer.status()).isEqualTo(404);
-        assertThat(answer.body()).isEqualTo("Not Found\n");
+        var response = post("/v3/kv/nothing", "{}");
+        assertThat(response.status()).isEqualTo(404);
+        assertThat(response.body()).isEqualTo("Not Found\n");
     }
 
     @Test
     void aWriteAboveTheLimitIsRefused() throws Exception {
-        var answer = post("/v3/kv/put", put(1_572_865));
-        assertThat(answer.status()).isEqualTo(400);
-        assertThat(answer.body()).contains("\"etcdserver: request is too large\"", "\"code\":3");
+        var response = post("/v3/kv/put", put(1_572_865));
+        assertThat(response.status()).isEqualTo(400);
+        assertThat(response.body()).contains("\"etcdserver: request is too large\"", "\"code\":3");
     }
 
     @Test
     void aMessageAboveTheTransportsLimitIsRefused() throws Exception {
-        var answer = post("/v3/kv/put", put(2_300_001));
-        assertThat(answer.status()).isEqualTo(429);
-        assertThat(answer.body())
+        var response = post("/v3/kv/put", put(2_300_001));
+        assertThat(response.status()).isEqualTo(429);
+        assertThat(response.body())
                 .contains("grpc: received message larger than max (2300009 vs. 2097152)");
     }
 
     @Test
     void aBodyWithoutEndIsCutOff() throws Exception {
-        var answer = post("/v3/kv/put", "{\"key\":\"" + "A".repeat(5_000_000));
-        assertThat(answer.status()).isEqualTo(429);
+        var response = post("/v3/kv/put", "{\"key\":\"" + "A".repeat(5_000_000));
+        assertThat(response.status()).isEqualTo(429);
     }
 
     @Test
@@ -172,9 +172,9 @@ class GatewayTest {
                 "{\"error\":\"etcdserver: no leader\",\"message\":\"etcdserver: no leader\","
                         + "\"code\":14}";
         for (var call : new String[] {"/v3/kv/put", "/v3/kv/range", "/v3/kv/deleterange"}) {
-            var answer = post(call, "{\"key\":\"YQ==\"}");
-            assertThat(answer.status()).as(call).isEqualTo(503);
-            assertThat(answer.body()).isEqualTo(refused);
+            var response = post(call, "{\"key\":\"YQ==\"}");
+            assertThat(response.status()).as(call).isEqualTo(503);
+            assertThat(response.body()).isEqualTo(refused);
         }
         assertThat(post("/v3/kv/range", "{\"key\":\"YQ==\",\"serializable\":true}").body())
                 .contains("\"value\":\"MQ==\"");
@@ -183,28 +183,28 @@ class GatewayTest {
     @Test
     void aRefusedMembershipChangeKeepsItsCode() throws Exception {
         port.members()
-                .answerNext(
-                        new Members.Answer.Refused(Rejection.NOT_ENOUGH_STARTED_MEMBERS, "2 of 3"));
+                .setNextResult(
+                        new MemberService.Response.Refused(Rejection.NOT_ENOUGH_STARTED_MEMBERS, "2 of 3"));
         var strict = post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}");
         assertThat(strict.status()).isEqualTo(500);
         assertThat(strict.body()).contains("\"code\":2");
 
         port.members()
-                .answerNext(
-                        new Members.Answer.Failed(
-                                new Outcome.Change.NotApplied(Refusal.CHANGE_IN_PROGRESS)));
+                .setNextResult(
+                        new MemberService.Response.Failed(
+                                new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
         var busy = post("/v3/cluster/member/add", "{\"peerURLs\":[\"http://127.0.0.1:1\"]}");
         assertThat(busy.status()).isEqualTo(503);
     }
 
     @Test
     void aRelationThatDoesNotExistIsRefused() throws Exception {
-        var answer = post("/v3/kv/txn", "{\"compare\":[{\"key\":\"YQ==\",\"result\":9}]}");
-        assertThat(answer.status()).isEqualTo(400);
+        var response = post("/v3/kv/txn", "{\"compare\":[{\"key\":\"YQ==\",\"result\":9}]}");
+        assertThat(response.status()).isEqualTo(400);
     }
 
-    private HttpAnswer post(String path, String body) throws Exception {
-        return HttpAnswer.of("POST", port.url() + path, body);
+    private TestHttpResponse post(String path, String body) throws Exception {
+        return TestHttpResponse.of("POST", port.url() + path, body);
     }
 
     /** A put of a one-byte key and a value of zero bytes; 8 bytes of message around the value. */
@@ -213,7 +213,7 @@ class GatewayTest {
         return "{\"key\":\"YQ==\",\"value\":\"" + value + "\"}";
     }
 
-    private record Exchange(String path, String request, String answer) {}
+    private record Exchange(String path, String request, String response) {}
 
     private static List<Exchange> recording() throws IOException {
         try (var file = GatewayTest.class.getResourceAsStream("gateway.golden")) {

@@ -39,7 +39,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.node.consensus.ChangeRefusal;
-import turtlelab.node.member.Members.Answer;
+import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Change;
 import turtlelab.node.state.Rejection;
@@ -192,21 +192,21 @@ class GrpcErrorsTest {
                 arguments(
                         "UNAVAILABLE",
                         "request timed out",
-                        new Answer.Failed(new Change.Unknown(Outcome.Reason.TIMED_OUT))),
+                        new Response.Failed(new Change.Unknown(Outcome.Reason.TIMED_OUT))),
                 arguments(
                         "UNAVAILABLE",
                         "request timed out, possibly due to previous leader failure",
-                        new Answer.Failed(new Change.Unknown(Outcome.Reason.LEADER_LOST))),
+                        new Response.Failed(new Change.Unknown(Outcome.Reason.LEADER_LOST))),
                 arguments(
                         "NOT_FOUND",
                         "member not found",
-                        new Answer.Failed(new Change.DidNotFit(ChangeRefusal.MEMBER_REMOVED))));
+                        new Response.Failed(new Change.Rejected(ChangeRefusal.MEMBER_REMOVED))));
     }
 
     @ParameterizedTest
     @MethodSource("memberRefusals")
-    void aRefusedMemberCallHasEtcdsCodeAndText(String code, String text, Answer answer) {
-        port.members().answerNext(answer);
+    void aRefusedMemberCallHasEtcdsCodeAndText(String code, String text, Response answer) {
+        port.members().setNextResult(answer);
         var add = MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
         assertRefused(
                 code,
@@ -257,7 +257,7 @@ class GrpcErrorsTest {
     }
 
     @Test
-    void whoRequiresALeaderIsRefusedAtOnceWithoutOne() {
+    void aCallThatRequiresALeaderFailsAtOnceWithoutOne() {
         var headers = new Metadata();
         headers.put(Metadata.Key.of("hasleader", Metadata.ASCII_STRING_MARSHALLER), "true");
         var strict = kv().withInterceptors(MetadataUtils.newAttachHeadersInterceptor(headers));
@@ -296,7 +296,7 @@ class GrpcErrorsTest {
     }
 
     @Test
-    void aMemberListTellsNoRevision() {
+    void aMemberListHasNoRevision() {
         var header =
                 ClusterGrpc.newBlockingStub(channel)
                         .memberList(MemberListRequest.getDefaultInstance())
@@ -325,7 +325,7 @@ class GrpcErrorsTest {
     }
 
     private static Arguments member(String code, String text, Rejection rejection) {
-        return arguments(code, text, new Answer.Refused(rejection, ""));
+        return arguments(code, text, new Response.Refused(rejection, ""));
     }
 
     private static PutRequest.Builder request() {

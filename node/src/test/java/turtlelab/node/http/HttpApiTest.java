@@ -87,17 +87,17 @@ class HttpApiTest {
     void healthAndVersionAreOnlyToBeRead() throws Exception {
         for (var method : new String[] {"POST", "PUT", "DELETE"}) {
             for (var path : new String[] {"/health", "/version"}) {
-                var answer = HttpAnswer.of(method, port.url() + path, "");
+                var answer = TestHttpResponse.of(method, port.url() + path, "");
                 assertThat(answer.status()).as(method + path).isEqualTo(405);
                 assertThat(answer.header("Allow")).isEqualTo("GET");
                 assertThat(answer.body()).isEqualTo("Method Not Allowed\n");
             }
         }
-        assertThat(HttpAnswer.of("HEAD", port.url() + "/health", "").status()).isEqualTo(405);
+        assertThat(TestHttpResponse.of("HEAD", port.url() + "/health", "").status()).isEqualTo(405);
     }
 
     @Test
-    void anUnknownPathIsNotFoundInGosWords() throws Exception {
+    void anUnknownPathGetsGosNotFoundMessage() throws Exception {
         var answer = get("/nothing/here");
         assertThat(answer.status()).isEqualTo(404);
         assertThat(answer.body()).isEqualTo("404 page not found\n");
@@ -111,11 +111,11 @@ class HttpApiTest {
         assertThat(answer.header("Location")).isEqualTo("/health?a=1&b=2");
         assertThat(answer.body())
                 .isEqualTo("<a href=\"/health?a=1&amp;b=2\">Moved Permanently</a>.\n\n");
-        assertThat(HttpAnswer.of("PUT", port.url() + "//health", "").status()).isEqualTo(301);
+        assertThat(TestHttpResponse.of("PUT", port.url() + "//health", "").status()).isEqualTo(301);
     }
 
     @Test
-    void everyAnswerLetsBrowsersIn() throws Exception {
+    void everyResponseHasCorsHeaders() throws Exception {
         for (var path : new String[] {"/health", "/nothing", "//health", "/v3/kv/range"}) {
             var answer = get(path);
             assertThat(answer.header("Access-Control-Allow-Origin")).as(path).isEqualTo("*");
@@ -128,15 +128,15 @@ class HttpApiTest {
 
     @Test
     void aPreflightIsAnsweredOnAnyPath() throws Exception {
-        var answer = HttpAnswer.of("OPTIONS", port.url() + "/nothing", "");
+        var answer = TestHttpResponse.of("OPTIONS", port.url() + "/nothing", "");
         assertThat(answer.status()).isEqualTo(200);
         assertThat(answer.body()).isEmpty();
     }
 
     @Test
     void metricsCarryEtcdsNames() throws Exception {
-        HttpAnswer.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
-        HttpAnswer.of("POST", port.url() + "/v3/kv/put", "{}");
+        TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{\"key\":\"YQ==\"}");
+        TestHttpResponse.of("POST", port.url() + "/v3/kv/put", "{}");
         var page = get("/metrics").body();
         assertThat(page)
                 .contains(
@@ -156,7 +156,7 @@ class HttpApiTest {
         assertThat(get("/metrics").body()).contains("etcd_server_has_leader 0\n");
     }
 
-    private HttpAnswer get(String path) throws Exception {
-        return HttpAnswer.get(port.url() + path);
+    private TestHttpResponse get(String path) throws Exception {
+        return TestHttpResponse.get(port.url() + path);
     }
 }

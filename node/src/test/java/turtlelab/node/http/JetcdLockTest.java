@@ -64,7 +64,7 @@ class JetcdLockTest {
     }
 
     @Test
-    void whoLosesHisLeaseWhileHeWaitsIsTold() throws Exception {
+    void aWaiterThatLosesItsLeaseGetsAnError() throws Exception {
         wait(client.getLockClient().lock(bytes("l"), lease()));
         var lease = lease();
         var waiting = client.getLockClient().lock(bytes("l"), lease);
@@ -75,7 +75,7 @@ class JetcdLockTest {
     }
 
     @Test
-    void whoGoesAwayWhileHeWaitsGivesUpHisPlace() throws Exception {
+    void aWaiterThatDisconnectsLeavesTheQueue() throws Exception {
         wait(client.getLockClient().lock(bytes("l"), lease()));
         var lease = lease();
         try (var other = Client.builder().endpoints(URI.create(port.url())).build()) {

@@ -151,8 +151,8 @@ class JetcdTest {
         return wait(client.getKVClient().get(bytes(key)));
     }
 
-    private static <T> T wait(CompletableFuture<T> answer) throws Exception {
-        return answer.get(20, TimeUnit.SECONDS);
+    private static <T> T wait(CompletableFuture<T> future) throws Exception {
+        return future.get(20, TimeUnit.SECONDS);
     }
 
     private static ByteSequence bytes(String text) {

@@ -55,7 +55,7 @@ class LeaseGatewayTest {
     }
 
     @Test
-    void theTimeLeftIsToldWithTheKeysWhenAskedFor() throws Exception {
+    void timeToLiveIncludesTheKeysOnRequest() throws Exception {
         post("/lease/grant", "{\"TTL\":60,\"ID\":7}");
         post("/kv/put", "{\"key\":\"YQ==\",\"lease\":7}");
         assertThat(post("/lease/timetolive", "{\"ID\":7,\"keys\":true}"))
@@ -88,7 +88,7 @@ class LeaseGatewayTest {
         assertThat(post("/lease/keepalive", "{\"ID\":99}{\"ID\":7}"))
                 .isEqualTo("200 " + gone + alive);
         assertThat(post("/kv/lease/keepalive", "{\"ID\":7}")).isEqualTo("404 Not Found\n");
-        assertThat(HttpAnswer.get(port.url() + "/metrics").body())
+        assertThat(TestHttpResponse.get(port.url() + "/metrics").body())
                 .contains("etcd_debugging_lease_renewed_total 2");
     }
 
@@ -97,7 +97,7 @@ class LeaseGatewayTest {
         post("/lease/grant", "{\"TTL\":60,\"ID\":7}");
         post("/lease/grant", "{\"TTL\":60,\"ID\":8}");
         post("/lease/revoke", "{\"ID\":7}");
-        assertThat(HttpAnswer.get(port.url() + "/metrics").body())
+        assertThat(TestHttpResponse.get(port.url() + "/metrics").body())
                 .contains("etcd_debugging_lease_granted_total 2")
                 .contains("etcd_debugging_lease_revoked_total 1")
                 .contains("etcd_debugging_lease_renewed_total 0")
@@ -105,7 +105,7 @@ class LeaseGatewayTest {
     }
 
     private String post(String path, String body) throws Exception {
-        var answer = HttpAnswer.of("POST", port.url() + "/v3" + path, body);
+        var answer = TestHttpResponse.of("POST", port.url() + "/v3" + path, body);
         return answer.status() + " " + answer.body();
     }
 

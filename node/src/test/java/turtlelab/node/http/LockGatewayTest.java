@@ -41,7 +41,7 @@ class LockGatewayTest {
     }
 
     @Test
-    void aLockWithoutALeaseHangsOnOneOfAMinute() throws Exception {
+    void aLockWithoutALeaseGetsAOneMinuteLease() throws Exception {
         assertThat(post("/lock/lock", "{\"name\":\"bQ==\"}")).startsWith("200 {" + header(2));
         assertThat(post("/lock/lock", "{}")).startsWith("200 {" + header(3));
         var leases = post("/lease/leases", "{}");
@@ -99,7 +99,7 @@ class LockGatewayTest {
     }
 
     private String post(String path, String body) throws Exception {
-        var answer = HttpAnswer.of("POST", port.url() + "/v3" + path, body);
+        var answer = TestHttpResponse.of("POST", port.url() + "/v3" + path, body);
         return answer.status() + " " + answer.body();
     }
 

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.member.Members.Answer;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Outcome.Change;
@@ -65,7 +65,7 @@ class OutcomeErrorsTest {
         "STOPPED, UNAVAILABLE, etcdserver: server stopped",
         "REMOVED, UNAVAILABLE, etcdserver: server stopped"
     })
-    void whatTheLogDoesNotTakeIsRefusedWithTheReason(Refusal refusal, String code, String text) {
+    void aRejectedProposalReportsItsReason(RaftRefusal refusal, String code, String text) {
         port.replica().refuse(refusal);
         assertRefused(code, text, () -> kv().put(PUT));
         assertRefused(code, text, () -> kv().range(RANGE));
@@ -79,8 +79,8 @@ class OutcomeErrorsTest {
                 "LEADER_LOST | etcdserver: request timed out, possibly due to previous leader"
                         + " failure"
             })
-    void whatMayHaveHappenedIsUnavailable(Outcome.Reason reason, String text) {
-        port.replica().fallSilent(reason);
+    void anIndeterminateOutcomeIsUnavailable(Outcome.Reason reason, String text) {
+        port.replica().failWithUnknown(reason);
         assertRefused("UNAVAILABLE", text, () -> kv().put(PUT));
     }
 
@@ -117,7 +117,7 @@ class OutcomeErrorsTest {
     }
 
     @Test
-    void aLearnerSaysWhatItCannot() {
+    void aLearnerRejectsUnsupportedCalls() {
         port.replica().becomeLearner();
         var text = "etcdserver: rpc not supported for learner";
         assertRefused("UNAVAILABLE", text, () -> kv().put(PUT));
@@ -128,7 +128,7 @@ class OutcomeErrorsTest {
     @Test
     void aMembershipChangeBesideAnotherIsSafeToRepeat() {
         port.members()
-                .answerNext(new Answer.Failed(new Change.NotApplied(Refusal.CHANGE_IN_PROGRESS)));
+                .setNextResult(new Response.Failed(new Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
         var add = MemberAddRequest.newBuilder().addPeerURLs("http://127.0.0.9:1").build();
         assertRefused(
                 "UNAVAILABLE",
@@ -137,10 +137,10 @@ class OutcomeErrorsTest {
     }
 
     @Test
-    void leadershipThatDoesNotMoveInTimeIsTold() {
+    void aLeadershipTransferTimeoutIsReported() {
         var urls = List.of("http://127.0.0.9:1");
         port.replica().change(new MembershipChange.AddVoter(new MemberId(7), urls)).join();
-        port.replica().refuseTransfers(Refusal.TRANSFER_TIMED_OUT);
+        port.replica().refuseTransfers(RaftRefusal.TRANSFER_TIMED_OUT);
         var toAnother = MoveLeaderRequest.newBuilder().setTargetID(7).build();
         assertRefused(
                 "UNAVAILABLE",

@@ -3,14 +3,14 @@ package turtlelab.node.http;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import turtlelab.node.base.Time;
-import turtlelab.node.front.Addresses;
-import turtlelab.node.grpc.PingRules;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.front.ListenAddresses;
+import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
-import turtlelab.node.lease.LonelyLessor;
+import turtlelab.node.lease.StandaloneLessor;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.ThrowingHandler;
-import turtlelab.node.watch.Watches;
+import turtlelab.node.watch.WatchHub;
 
 /**
  * A client port on a free port of its own address, backed by a fake replica without Raft.
@@ -22,8 +22,8 @@ public final class TestPort implements AutoCloseable {
 
     private final FakeReplica replica = new FakeReplica();
     private final FakeMembers members = new FakeMembers(replica);
-    private final Watches watches =
-            Watches.start(replica, Time.SYSTEM, PROGRESS_INTERVAL, new ThrowingHandler());
+    private final WatchHub watchHub =
+            WatchHub.start(replica, TimeSource.SYSTEM, PROGRESS_INTERVAL, new ThrowingHandler());
     private final ClientPort port;
 
     public TestPort() throws Exception {
@@ -38,21 +38,21 @@ public final class TestPort implements AutoCloseable {
         port =
                 ClientPort.open(
                         new ClientPort.Settings(
-                                new Addresses(List.of(new InetSocketAddress(HOST, 0))),
-                                new Addresses(List.of()),
+                                new ListenAddresses(List.of(new InetSocketAddress(HOST, 0))),
+                                new ListenAddresses(List.of()),
                                 limits,
-                                PingRules.STANDARD,
+                                KeepalivePolicy.STANDARD,
                                 "0.0.1-test",
                                 ELECTION_TIMEOUT,
                                 access),
-                        new Served(
+                        new ClientServices(
                                 replica,
                                 members,
-                                LonelyLessor.of(replica),
-                                watches,
+                                StandaloneLessor.of(replica),
+                                watchHub,
                                 new ThrowingHandler()),
-                        Addition.NONE,
-                        Time.SYSTEM);
+                        RouteModule.NONE,
+                        TimeSource.SYSTEM);
     }
 
     FakeReplica replica() {
@@ -63,8 +63,8 @@ public final class TestPort implements AutoCloseable {
         return members;
     }
 
-    Watches watches() {
-        return watches;
+    WatchHub watches() {
+        return watchHub;
     }
 
     public InetSocketAddress address() {
@@ -78,6 +78,6 @@ public final class TestPort implements AutoCloseable {
     @Override
     public void close() throws Exception {
         port.close();
-        watches.close();
+        watchHub.close();
     }
 }

@@ -28,7 +28,7 @@ import turtlelab.node.oracle.RealEtcd;
  * Tests the gateway over WebSockets, alone and compared with a real etcd.
  */
 class WebSocketTest {
-    private static final int PATIENCE_SECONDS = 20;
+    private static final int TIMEOUT_SECONDS = 20;
     private static final String END = "the end";
 
     private static final String PUT = "{\"key\":\"Zm9v\",\"value\":\"YmFy\"}";
@@ -36,9 +36,9 @@ class WebSocketTest {
     /**
  * A scripted exchange: the path, the number of responses and the messages to send.
  */
-    private record Exchange(String path, int answers, List<String> messages) {
-        Exchange(String path, int answers, String... messages) {
-            this(path, answers, List.of(messages));
+    private record Exchange(String path, int responses, List<String> messages) {
+        Exchange(String path, int responses, String... messages) {
+            this(path, responses, List.of(messages));
         }
     }
 
@@ -88,7 +88,7 @@ class WebSocketTest {
  * A client that records responses and the end of the connection, whatever its cause.
  */
     private static final class Client implements WebSocket.Listener, AutoCloseable {
-        private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+        private final BlockingQueue<String> received = new LinkedBlockingQueue<>();
         private final StringBuilder text = new StringBuilder();
         private final HttpClient http = HttpClient.newHttpClient();
         private final WebSocket socket;
@@ -109,7 +109,7 @@ class WebSocketTest {
                 WebSocket from, CharSequence data, boolean last) {
             text.append(data);
             if (last) {
-                heard.add(text.toString());
+                received.add(text.toString());
                 text.setLength(0);
             }
             from.request(1);
@@ -118,13 +118,13 @@ class WebSocketTest {
 
         @Override
         public @Nullable CompletionStage<?> onClose(WebSocket from, int code, String reason) {
-            heard.add(END);
+            received.add(END);
             return null;
         }
 
         @Override
         public void onError(WebSocket from, Throwable error) {
-            heard.add(END);
+            received.add(END);
         }
 
         /**
@@ -135,7 +135,7 @@ class WebSocketTest {
         }
 
         String next() throws InterruptedException {
-            var next = heard.poll(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            var next = received.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
             return next == null ? "nothing" : next;
         }
 
@@ -146,7 +146,7 @@ class WebSocketTest {
         }
     }
 
-    private static List<String> play(InetSocketAddress server, Exchange exchange)
+    private static List<String> run(InetSocketAddress server, Exchange exchange)
             throws InterruptedException {
         try (var client = new Client(server, exchange.path())) {
             for (var message : exchange.messages()) {
@@ -154,28 +154,28 @@ class WebSocketTest {
                     break; // it has ended already
                 }
             }
-            var answers = new ArrayList<String>();
-            for (int i = 0; i < exchange.answers(); i++) {
-                answers.add(masked(client.next()));
+            var responses = new ArrayList<String>();
+            for (int i = 0; i < exchange.responses(); i++) {
+                responses.add(masked(client.next()));
             }
-            return answers;
+            return responses;
         }
     }
 
-    private static String masked(String answer) {
-        return answer.replaceAll("\"(cluster_id|member_id|raft_term)\":\"\\d+\"", "\"$1\":\"N\"")
+    private static String masked(String response) {
+        return response.replaceAll("\"(cluster_id|member_id|raft_term)\":\"\\d+\"", "\"$1\":\"N\"")
                 .replaceAll("(invalid|Unexpected) character [^\"]*", "no JSON");
     }
 
     @Test
-    void everyAnswerIsTheOneThatEtcdGives() throws Exception {
+    void everyResponseMatchesEtcd() throws Exception {
         RealEtcd.assumeInstalled();
         try (var etcd = RealEtcd.start(folder)) {
             var softly = new SoftAssertions();
             for (var exchange : SCRIPT) {
-                softly.assertThat(play(port.address(), exchange))
+                softly.assertThat(run(port.address(), exchange))
                         .as(exchange.path() + " " + String.join(" ", exchange.messages()))
-                        .isEqualTo(play(etcd.address(), exchange));
+                        .isEqualTo(run(etcd.address(), exchange));
             }
             softly.assertAll();
         }
@@ -219,7 +219,7 @@ class WebSocketTest {
     }
 
     @Test
-    void whoWaitsForALockAndGoesIsNoLongerInTheQueue() throws Exception {
+    void aLockWaiterThatDisconnectsLeavesTheQueue() throws Exception {
         var name = "{\"name\":\"bA==\"}";
         try (var holder = new Client(port.address(), "/v3/lock/lock")) {
             assertThat(holder.send(name)).isTrue();
@@ -241,6 +241,6 @@ class WebSocketTest {
     }
 
     private void eventuallyWatched(int watches) throws Exception {
-        eventually(() -> port.watches().figures().watches() == watches);
+        eventually(() -> port.watches().stats().watches() == watches);
     }
 }

@@ -19,8 +19,8 @@ import turtlelab.node.storage.files.StateFile;
 class UnsyncedWriteLogTest {
     @TempDir Path folder;
     private long now;
-    private final SpoiltDisk disk =
-            new SpoiltDisk(
+    private final FaultyDisk disk =
+            new FaultyDisk(
                     new Clock() {
                         @Override
                         public long nanos() {
@@ -93,7 +93,7 @@ class UnsyncedWriteLogTest {
         assertThat(undone).isTrue();
     }
 
-    private StateFile open(Disk on) throws IOException {
+    private StateFile open(DiskLayer on) throws IOException {
         return on.forState(new DiskFolder(folder)).open("state");
     }
 

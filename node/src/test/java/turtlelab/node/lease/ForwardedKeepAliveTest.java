@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.replica.FakeReplica;
-import turtlelab.node.replica.HandTime;
+import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /** Keepalives that a follower has forwarded to a leader that does not respond. */
@@ -24,13 +24,13 @@ class ForwardedKeepAliveTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     private final FakeReplica replica = new FakeReplica();
-    private final HandTime time = new HandTime();
+    private final ManualNodeTime time = new ManualNodeTime();
     private final List<MemberId> called = new ArrayList<>();
     private final Lessor lessor =
             new Lessor(
                     replica,
                     new UnresponsiveLeader(),
-                    new Lessor.Surroundings(time, new Random(1), Duration.ofSeconds(1), TIMEOUT));
+                    new Lessor.Options(time, new Random(1), Duration.ofSeconds(1), TIMEOUT));
 
     @BeforeEach
     void followTheFirstLeader() {
@@ -59,22 +59,22 @@ class ForwardedKeepAliveTest {
     @Test
     void aKeepaliveInFlightTimesOutAtItsOwnDeadline() {
         var answer = lessor.keepAlive(7);
-        time.pass(TIMEOUT);
+        time.advance(TIMEOUT);
         lessor.tick();
-        assertThat(answer).isCompletedWithValue(new LeaseAnswer.TimedOut());
+        assertThat(answer).isCompletedWithValue(new LeaseResult.TimedOut());
     }
 
-    private final class UnresponsiveLeader implements LeaderLine {
+    private final class UnresponsiveLeader implements LeaseForwarder {
         @Override
-        public CompletableFuture<Optional<List<LeaseAnswer>>> keepAlive(
+        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
                 MemberInfo leader, List<Long> leases) {
             called.add(leader.id());
             return new CompletableFuture<>();
         }
 
         @Override
-        public CompletableFuture<Optional<List<LeaseAnswer>>> timeToLive(
-                MemberInfo leader, LeaseQuestion question) {
+        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
+                MemberInfo leader, TimeToLiveRequest request) {
             return new CompletableFuture<>();
         }
     }

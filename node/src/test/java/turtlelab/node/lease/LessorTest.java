@@ -18,17 +18,17 @@ import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.RoleChange;
 import turtlelab.node.replica.FakeReplica;
-import turtlelab.node.replica.HandTime;
+import turtlelab.node.replica.ManualNodeTime;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.auth.Asker;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.kv.Operation;
 
 /**
@@ -36,10 +36,10 @@ import turtlelab.node.state.kv.Operation;
  */
 class LessorTest {
     private static final MemberId OTHER = new MemberId(2);
-    private static final Duration PATIENCE = Duration.ofSeconds(7);
+    private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     private final FakeReplica replica = new FakeReplica();
-    private final HandTime time = new HandTime();
+    private final ManualNodeTime time = new ManualNodeTime();
     private final OtherLeader other = new OtherLeader();
     private final Lessor lessor = lessor(Duration.ofSeconds(1));
 
@@ -51,25 +51,25 @@ class LessorTest {
     @Test
     void aLeaseExpiresWhenItsTimeIsUpAndNotBefore() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         put("k", 7);
         lessor.tick();
-        pass(Duration.ofSeconds(10));
+        advance(Duration.ofSeconds(10));
         lessor.tick();
         assertThat(leases()).containsExactly(7L);
-        pass(LeaderDesk.TRUST);
+        advance(PrimaryLessor.CONFIRMATION_WINDOW);
         lessor.tick();
         assertThat(leases()).isEmpty();
         assertThat(lessor.expired()).isEqualTo(1);
     }
 
     @Test
-    void aKeepaliveGivesTheWholeTimeAgainWithoutAnEntryInTheLog() {
+    void aKeepaliveResetsTheTtlWithoutALogEntry() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         var before = replica.state().appliedIndex();
         for (int i = 0; i < 5; i++) {
-            pass(Duration.ofSeconds(9));
+            advance(Duration.ofSeconds(9));
             lessor.tick();
             assertThat(lessor.keepAlive(7).join()).isEqualTo(running(10, 10));
         }
@@ -78,36 +78,36 @@ class LessorTest {
     }
 
     @Test
-    void whatHasRunOutIsNotKeptAlive() {
+    void anExpiredLeaseIsNotKeptAlive() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         lessor.tick();
-        pass(Duration.ofSeconds(10));
-        assertThat(lessor.keepAlive(7).join()).isEqualTo(new LeaseAnswer.Gone());
-        assertThat(lessor.timeToLive(7, true).join()).isEqualTo(new LeaseAnswer.Gone());
-        assertThat(lessor.keepAlive(8).join()).isEqualTo(new LeaseAnswer.Gone());
+        advance(Duration.ofSeconds(10));
+        assertThat(lessor.keepAlive(7).join()).isEqualTo(new LeaseResult.NotFound());
+        assertThat(lessor.timeToLive(7, true).join()).isEqualTo(new LeaseResult.NotFound());
+        assertThat(lessor.keepAlive(8).join()).isEqualTo(new LeaseResult.NotFound());
     }
 
     @Test
     void aNewLeaderStartsEveryLeaseAfresh() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         lessor.tick();
-        pass(Duration.ofSeconds(9));
+        advance(Duration.ofSeconds(9));
         follow();
         lead();
-        pass(Duration.ofSeconds(9));
+        advance(Duration.ofSeconds(9));
         lessor.tick();
         assertThat(leases()).containsExactly(7L);
     }
 
     @Test
-    void whoIsNoLeaderLetsNothingExpire() {
+    void aFollowerExpiresNothing() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         lessor.tick();
         follow();
-        pass(Duration.ofDays(1));
+        advance(Duration.ofDays(1));
         lessor.tick();
         assertThat(leases()).containsExactly(7L);
     }
@@ -115,31 +115,31 @@ class LessorTest {
     @Test
     void aLeaderOfAnEarlierTermThatDoesNotKnowItYetLetsNothingExpire() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         lessor.tick();
-        pass(Duration.ofDays(1));
-        replica.findLeader();
+        advance(Duration.ofDays(1));
+        replica.becomeLeader();
         lessor.tick();
         assertThat(leases()).containsExactly(7L);
     }
 
     @Test
-    void aLeaderThatNoQuorumConfirmsAnyMorePromisesNoTime() {
+    void aLeaderWithoutAQuorumAcknowledgesNoKeepalive() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         assertThat(lessor.keepAlive(7).join()).isEqualTo(running(10, 10));
         replica.holdReads();
-        pass(LeaderDesk.TRUST.minusMillis(1));
+        advance(PrimaryLessor.CONFIRMATION_WINDOW.minusMillis(1));
         assertThat(lessor.keepAlive(7)).isCompletedWithValue(running(10, 10));
-        pass(Duration.ofMillis(1));
+        advance(Duration.ofMillis(1));
         assertThat(lessor.keepAlive(7)).isNotDone();
         assertThat(lessor.timeToLive(7, false)).isNotDone();
     }
 
     @Test
-    void aNewLeaderPromisesNoTimeBeforeAQuorumHasConfirmedIt() {
+    void aNewLeaderAcknowledgesNoKeepaliveBeforeAQuorumConfirmsIt() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         replica.holdReads();
         assertThat(lessor.keepAlive(7)).isNotDone();
     }
@@ -148,10 +148,10 @@ class LessorTest {
     void atMostAThousandLeasesExpireInASecond() {
         lead();
         for (int id = 1; id <= 1_500; id++) {
-            lessor.grant(id, 10, Asker.NOBODY).join();
+            lessor.grant(id, 10, AuthInfo.ANONYMOUS).join();
         }
         lessor.tick();
-        pass(Duration.ofSeconds(11));
+        advance(Duration.ofSeconds(11));
         for (int tick = 0; tick < 10; tick++) {
             lessor.tick();
         }
@@ -159,127 +159,127 @@ class LessorTest {
     }
 
     @Test
-    void shortAndSenselessTimesAreRaisedAndEndlessOnesRefused() {
+    void shortAndInvalidTtlsAreRaisedAndHugeOnesRefused() {
         lead();
-        assertThat(lessor.grant(0, -5, Asker.NOBODY).join().ttlSeconds()).isEqualTo(2);
-        assertThat(lessor.grant(0, 1, Asker.NOBODY).join().id()).isPositive();
-        assertThat(lessor(Duration.ofMillis(1001)).grant(5, 0, Asker.NOBODY).join().ttlSeconds())
+        assertThat(lessor.grant(0, -5, AuthInfo.ANONYMOUS).join().ttlSeconds()).isEqualTo(2);
+        assertThat(lessor.grant(0, 1, AuthInfo.ANONYMOUS).join().id()).isPositive();
+        assertThat(lessor(Duration.ofMillis(1001)).grant(5, 0, AuthInfo.ANONYMOUS).join().ttlSeconds())
                 .isEqualTo(2);
-        assertThat(lessor(Duration.ofMillis(1400)).grant(6, 0, Asker.NOBODY).join().ttlSeconds())
+        assertThat(lessor(Duration.ofMillis(1400)).grant(6, 0, AuthInfo.ANONYMOUS).join().ttlSeconds())
                 .isEqualTo(3);
-        assertThat(lessor.grant(-9, 9_000_000_000L, Asker.NOBODY).join().id()).isEqualTo(-9);
+        assertThat(lessor.grant(-9, 9_000_000_000L, AuthInfo.ANONYMOUS).join().id()).isEqualTo(-9);
         lessor.tick();
         assertThat(lessor.keepAlive(-9).join()).isEqualTo(running(9_000_000_000L, 9_000_000_000L));
-        assertThat(lessor.grant(9, 9_000_000_001L, Asker.NOBODY).join().outcome())
+        assertThat(lessor.grant(9, 9_000_000_001L, AuthInfo.ANONYMOUS).join().outcome())
                 .isInstanceOfSatisfying(
                         Outcome.Applied.class,
                         applied ->
                                 assertThat(applied.result())
                                         .isEqualTo(
-                                                new Result.Refused(Rejection.LEASE_TTL_TOO_LARGE)));
+                                                new ApplyResult.Refused(Rejection.LEASE_TTL_TOO_LARGE)));
     }
 
     @Test
-    void theRestOfTheTimeIsToldInWholeSecondsWithTheKeys() {
+    void theRemainingTtlIsReportedInWholeSecondsWithTheKeys() {
         lead();
-        lessor.grant(7, 10, Asker.NOBODY).join();
+        lessor.grant(7, 10, AuthInfo.ANONYMOUS).join();
         put("b", 7);
         put("a", 7);
         lessor.tick();
-        pass(Duration.ofMillis(1_500));
+        advance(Duration.ofMillis(1_500));
         assertThat(lessor.timeToLive(7, false).join()).isEqualTo(running(8, 10));
         assertThat(lessor.timeToLive(7, true).join())
                 .isEqualTo(
-                        new LeaseAnswer.Running(8, 10, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
+                        new LeaseResult.Alive(8, 10, List.of(Bytes.utf8("a"), Bytes.utf8("b"))));
     }
 
     @Test
     void leasesAreListedByTheTimeTheyHaveLeft() {
         lead();
-        lessor.grant(1, 30, Asker.NOBODY).join();
-        lessor.grant(2, 10, Asker.NOBODY).join();
-        lessor.grant(3, 20, Asker.NOBODY).join();
+        lessor.grant(1, 30, AuthInfo.ANONYMOUS).join();
+        lessor.grant(2, 10, AuthInfo.ANONYMOUS).join();
+        lessor.grant(3, 20, AuthInfo.ANONYMOUS).join();
         assertThat(lessor.list()).containsExactly(2L, 3L, 1L);
-        pass(Duration.ofSeconds(5));
+        advance(Duration.ofSeconds(5));
         lessor.keepAlive(2).join();
-        pass(Duration.ofSeconds(2));
+        advance(Duration.ofSeconds(2));
         assertThat(lessor.list()).containsExactly(2L, 3L, 1L);
-        pass(Duration.ofSeconds(2));
+        advance(Duration.ofSeconds(2));
         lessor.keepAlive(3).join();
         lessor.keepAlive(2).join();
         assertThat(lessor.list()).containsExactly(2L, 3L, 1L);
     }
 
     @Test
-    void aFollowerAsksTheLeaderOnceForAllWhoAskMeanwhile() {
+    void aFollowerBatchesConcurrentRequests() {
         followAnother();
         var first = lessor.keepAlive(1);
         var second = lessor.keepAlive(2);
         var third = lessor.keepAlive(3);
         assertThat(other.asked).containsExactly(List.of(1L));
-        other.answer(running(5, 5));
+        other.respond(running(5, 5));
         assertThat(first.join()).isEqualTo(running(5, 5));
         assertThat(other.asked).containsExactly(List.of(1L), List.of(2L, 3L));
-        other.answer(new LeaseAnswer.Gone(), running(6, 6));
-        assertThat(second.join()).isEqualTo(new LeaseAnswer.Gone());
+        other.respond(new LeaseResult.NotFound(), running(6, 6));
+        assertThat(second.join()).isEqualTo(new LeaseResult.NotFound());
         assertThat(third.join()).isEqualTo(running(6, 6));
     }
 
     @Test
-    void aFollowerWhoseLeaderDoesNotAnswerAsksAgainUntilItsDeadline() {
+    void aFollowerRetriesAnUnresponsiveLeaderUntilTheDeadline() {
         followAnother();
         var answer = lessor.keepAlive(1);
-        other.silence();
+        other.dropRequest();
         lessor.tick();
         assertThat(other.asked).hasSize(2);
-        other.answer(running(5, 5));
+        other.respond(running(5, 5));
         assertThat(answer.join()).isEqualTo(running(5, 5));
 
         var late = lessor.keepAlive(1);
-        other.silence();
-        pass(PATIENCE);
+        other.dropRequest();
+        advance(TIMEOUT);
         lessor.tick();
-        assertThat(late.join()).isEqualTo(new LeaseAnswer.TimedOut());
+        assertThat(late.join()).isEqualTo(new LeaseResult.TimedOut());
     }
 
     @Test
-    void withoutALeaderInTimeTheReasonIsTold() {
+    void aTimeoutWithoutALeaderReportsTheReason() {
         replica.loseLeader();
         var answer = lessor.keepAlive(1);
-        pass(PATIENCE);
+        advance(TIMEOUT);
         lessor.tick();
-        assertThat(answer.join()).isEqualTo(new LeaseAnswer.Failed(Refusal.NO_LEADER));
+        assertThat(answer.join()).isEqualTo(new LeaseResult.Failed(RaftRefusal.NO_LEADER));
     }
 
     @Test
-    void tooManyQuestionsAreRefusedAndACloseAnswersTheRest() {
+    void excessRequestsAreRefusedAndCloseFailsTheRest() {
         replica.loseLeader();
-        var answers = new ArrayList<CompletableFuture<LeaseAnswer>>();
-        for (int i = 0; i < Rounds.MOST_WAITING; i++) {
-            answers.add(lessor.keepAlive(i));
+        var results = new ArrayList<CompletableFuture<LeaseResult>>();
+        for (int i = 0; i < LeaseBatcher.MAX_WAITING; i++) {
+            results.add(lessor.keepAlive(i));
         }
         assertThat(lessor.keepAlive(1).join())
-                .isEqualTo(new LeaseAnswer.Failed(Refusal.OVERLOADED));
+                .isEqualTo(new LeaseResult.Failed(RaftRefusal.OVERLOADED));
         lessor.close();
-        assertThat(answers)
+        assertThat(results)
                 .allSatisfy(
                         answer ->
                                 assertThat(answer.join())
-                                        .isEqualTo(new LeaseAnswer.Failed(Refusal.STOPPED)));
+                                        .isEqualTo(new LeaseResult.Failed(RaftRefusal.STOPPED)));
     }
 
     @Test
     void anIdThatIsTakenIsDrawnAgainUnlessTheClientChoseIt() {
         var drawn = new ArrayDeque<>(List.of(7L, 7L, 7L, 8L));
         try (var unlucky = lessor(Duration.ofSeconds(1), () -> 2 * (drawn.remove() - 1))) {
-            assertThat(unlucky.grant(0, 10, Asker.NOBODY).join().id()).isEqualTo(7);
-            assertThat(unlucky.grant(0, 10, Asker.NOBODY).join().id()).isEqualTo(8);
-            assertThat(unlucky.grant(8, 10, Asker.NOBODY).join().outcome())
+            assertThat(unlucky.grant(0, 10, AuthInfo.ANONYMOUS).join().id()).isEqualTo(7);
+            assertThat(unlucky.grant(0, 10, AuthInfo.ANONYMOUS).join().id()).isEqualTo(8);
+            assertThat(unlucky.grant(8, 10, AuthInfo.ANONYMOUS).join().outcome())
                     .isInstanceOfSatisfying(
                             Outcome.Applied.class,
                             told ->
                                     assertThat(told.result())
-                                            .isEqualTo(new Result.Refused(Rejection.LEASE_EXISTS)));
+                                            .isEqualTo(new ApplyResult.Refused(Rejection.LEASE_EXISTS)));
         }
         assertThat(leases()).containsExactly(7L, 8L);
     }
@@ -288,22 +288,22 @@ class LessorTest {
  * Most random generators can give two concurrent threads the same number.
  */
     @Test
-    void theSourceOfChanceIsAskedByOneThreadAtATime() throws Exception {
+    void theRandomGeneratorIsUsedByOneThreadAtATime() throws Exception {
         var inside = new AtomicInteger();
         var most = new AtomicInteger();
         var second = new CountDownLatch(2);
-        RandomGenerator chance =
+        RandomGenerator random =
                 () -> {
                     most.accumulateAndGet(inside.incrementAndGet(), Math::max);
                     second.countDown();
                     awaitBriefly(second);
                     return 2L * inside.getAndDecrement() + 4 * second.getCount();
                 };
-        try (var shared = lessor(Duration.ofSeconds(1), chance)) {
+        try (var shared = lessor(Duration.ofSeconds(1), random)) {
             var clients = new ArrayList<Thread>();
             for (int i = 0; i < 2; i++) {
                 clients.add(
-                        Thread.ofVirtual().start(() -> shared.grant(0, 10, Asker.NOBODY).join()));
+                        Thread.ofVirtual().start(() -> shared.grant(0, 10, AuthInfo.ANONYMOUS).join()));
             }
             for (var client : clients) {
                 client.join();
@@ -324,18 +324,18 @@ class LessorTest {
         return lessor(electionTimeout, new Random(1));
     }
 
-    private Lessor lessor(Duration electionTimeout, RandomGenerator chance) {
+    private Lessor lessor(Duration electionTimeout, RandomGenerator random) {
         return new Lessor(
-                replica, other, new Lessor.Surroundings(time, chance, electionTimeout, PATIENCE));
+                replica, other, new Lessor.Options(time, random, electionTimeout, TIMEOUT));
     }
 
     private void lead() {
-        lessor.roleChanged(new RoleChange(Role.LEADER, term(), FakeReplica.SELF));
+        lessor.roleChanged(new RoleChange(RaftRole.LEADER, term(), FakeReplica.SELF));
     }
 
     private void follow() {
-        lessor.roleChanged(new RoleChange(Role.FOLLOWER, term(), MemberId.NONE));
-        replica.findLeader();
+        lessor.roleChanged(new RoleChange(RaftRole.FOLLOWER, term(), MemberId.NONE));
+        replica.becomeLeader();
     }
 
     /**
@@ -351,8 +351,8 @@ class LessorTest {
         return replica.status().term();
     }
 
-    private void pass(Duration duration) {
-        time.pass(duration);
+    private void advance(Duration duration) {
+        time.advance(duration);
     }
 
     private List<Long> leases() {
@@ -364,19 +364,19 @@ class LessorTest {
         replica.execute(new Command.Write(put)).join();
     }
 
-    private static LeaseAnswer running(long left, long granted) {
-        return new LeaseAnswer.Running(left, granted, List.of());
+    private static LeaseResult running(long left, long granted) {
+        return new LeaseResult.Alive(left, granted, List.of());
     }
 
     /**
  * A fake leader that responds when the test says so.
  */
-    private static final class OtherLeader implements LeaderLine {
+    private static final class OtherLeader implements LeaseForwarder {
         private final List<List<Long>> asked = new ArrayList<>();
-        private CompletableFuture<Optional<List<LeaseAnswer>>> next = new CompletableFuture<>();
+        private CompletableFuture<Optional<List<LeaseResult>>> next = new CompletableFuture<>();
 
         @Override
-        public CompletableFuture<Optional<List<LeaseAnswer>>> keepAlive(
+        public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
                 MemberInfo leader, List<Long> leases) {
             asked.add(leases);
             next = new CompletableFuture<>();
@@ -384,16 +384,16 @@ class LessorTest {
         }
 
         @Override
-        public CompletableFuture<Optional<List<LeaseAnswer>>> timeToLive(
-                MemberInfo leader, LeaseQuestion question) {
+        public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
+                MemberInfo leader, TimeToLiveRequest request) {
             return CompletableFuture.completedFuture(Optional.empty());
         }
 
-        void answer(LeaseAnswer... answers) {
-            next.complete(Optional.of(List.of(answers)));
+        void respond(LeaseResult... results) {
+            next.complete(Optional.of(List.of(results)));
         }
 
-        void silence() {
+        void dropRequest() {
             next.complete(Optional.empty());
         }
     }

@@ -10,16 +10,16 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.replica.LocalReplica;
-import turtlelab.node.sim.check.Scheduler;
+import turtlelab.node.sim.check.VirtualScheduler;
 import turtlelab.node.state.MemberTable.MemberInfo;
 
 /** The lessors of a simulated cluster and the calls between them, in virtual time. */
-public final class SimulatedLessors implements LeaderLine {
+public final class SimulatedLessors implements LeaseForwarder {
     private final Map<MemberId, Lessor> lessors = new HashMap<>();
-    private final Scheduler scheduler;
+    private final VirtualScheduler scheduler;
     private Duration linkDelay = Duration.ZERO;
 
-    public SimulatedLessors(Scheduler scheduler) {
+    public SimulatedLessors(VirtualScheduler scheduler) {
         this.scheduler = scheduler;
     }
 
@@ -29,7 +29,7 @@ public final class SimulatedLessors implements LeaderLine {
                 new Lessor(
                         replica,
                         this,
-                        new Lessor.Surroundings(
+                        new Lessor.Options(
                                 scheduler,
                                 new SplittableRandom(1),
                                 electionTimeout,
@@ -48,7 +48,7 @@ public final class SimulatedLessors implements LeaderLine {
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseAnswer>>> keepAlive(
+    public CompletableFuture<Optional<List<LeaseResult>>> keepAlive(
             MemberInfo leader, List<Long> leases) {
         return delayed(leases)
                 .thenCompose(of(leader.id())::keepAliveAsLeader)
@@ -56,9 +56,9 @@ public final class SimulatedLessors implements LeaderLine {
     }
 
     @Override
-    public CompletableFuture<Optional<List<LeaseAnswer>>> timeToLive(
-            MemberInfo leader, LeaseQuestion question) {
-        return delayed(question)
+    public CompletableFuture<Optional<List<LeaseResult>>> timeToLive(
+            MemberInfo leader, TimeToLiveRequest request) {
+        return delayed(request)
                 .thenCompose(of(leader.id())::timeToLiveAsLeader)
                 .thenCompose(this::delayed);
     }
@@ -71,6 +71,6 @@ public final class SimulatedLessors implements LeaderLine {
 
     private void tick(Lessor lessor) {
         lessor.tick();
-        scheduler.after(100 * Scheduler.MILLI, () -> tick(lessor));
+        scheduler.after(100 * VirtualScheduler.MILLI, () -> tick(lessor));
     }
 }

@@ -6,7 +6,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.V2Listener;
 import turtlelab.node.state.Command;
@@ -16,11 +16,11 @@ import turtlelab.node.state.v2.V2Result;
 
 class V2ExpiryTest {
     private final FakeReplica replica = new FakeReplica();
-    private final HandClock clock = new HandClock();
+    private final ManualClock clock = new ManualClock();
     private final V2Expiry expiry = new V2Expiry(replica, clock);
 
     @Test
-    void aKeyGoesWhenItsTimeHasCome() {
+    void aKeyExpiresAtItsDeadline() {
         set("/a", 1_000);
         clock.millis = 999;
         expiry.tick();
@@ -44,15 +44,15 @@ class V2ExpiryTest {
         clock.millis = 2_000;
         replica.loseLeader();
         expiry.tick();
-        replica.findLeader();
+        replica.becomeLeader();
         assertThat(exists("/a")).isTrue();
         expiry.tick();
         assertThat(exists("/a")).isFalse();
     }
 
     @Test
-    void whatIsDueAtOnceGoesInBoundedBatchesOneAfterTheOther() {
-        int many = 3 * V2Command.Expire.MOST + 1;
+    void keysDueTogetherExpireInSuccessiveBoundedBatches() {
+        int many = 3 * V2Command.Expire.MAX_KEYS + 1;
         for (int i = 0; i < many; i++) {
             set("/d/" + i, 1_000);
         }
@@ -80,8 +80,8 @@ class V2ExpiryTest {
         final List<Integer> sizes = new ArrayList<>();
 
         @Override
-        public void happened(List<V2Result> answers) {
-            answers.forEach(
+        public void onResults(List<V2Result> results) {
+            results.forEach(
                     answer -> {
                         if (answer instanceof V2Result.Expired(var events, _)) {
                             sizes.add(events.size());
@@ -98,7 +98,7 @@ class V2ExpiryTest {
     /**
  * A clock that advances only when the test moves it.
  */
-    private static final class HandClock implements Time {
+    private static final class ManualClock implements TimeSource {
         long millis;
 
         @Override

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.consensus.Status;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.consensus.RaftStatus;
 import turtlelab.node.state.MemberTable;
 import turtlelab.node.state.MemberTable.MemberInfo;
 import turtlelab.node.state.Rejection;
@@ -118,17 +118,17 @@ final class ReconfigurationGuardTest {
         return new MemberTable(members);
     }
 
-    private static Status leader(MemberId learner, long match) {
-        return new Status(
+    private static RaftStatus leader(MemberId learner, long match) {
+        return new RaftStatus(
                 SELF,
-                Role.LEADER,
+                RaftRole.LEADER,
                 SELF,
                 1,
                 100,
                 100,
                 100,
                 Membership.EMPTY,
-                Map.of(learner, new Status.PeerProgress(match, true, false)));
+                Map.of(learner, new RaftStatus.PeerProgress(match, true, false)));
     }
 
     private static Optional<Rejection> reason(String text) {

@@ -9,9 +9,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.member.Members.Answer;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.FakeReplica;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.state.Rejection;
@@ -23,7 +23,7 @@ final class ReplicatedMembersTest {
     private final ReplicatedMembers members =
             new ReplicatedMembers(
                     replica,
-                    new ReplicatedMembers.Surroundings(
+                    new ReplicatedMembers.Dependencies(
                             _ -> Optional.of(Duration.ofMinutes(1)),
                             (_, _) -> {
                                 throw new AssertionError("this member leads");
@@ -33,7 +33,7 @@ final class ReplicatedMembersTest {
 
     @Test
     void anAddedMemberHasTheIdentityOfTheSecondSeed() {
-        var answer = (Answer.Changed) add(URL);
+        var answer = (Response.Changed) add(URL);
         assertThat(answer.member().id().hex()).isEqualTo("2a68cac58263240c");
         assertThat(answer.member().peerUrls()).containsExactly(URL);
         assertThat(answer.member().started()).isFalse();
@@ -44,33 +44,33 @@ final class ReplicatedMembersTest {
     void badUrlsAreRefusedWithTheReason() {
         assertThat(add("http://10.10.10.12"))
                 .isEqualTo(
-                        new Answer.Refused(
+                        new Response.Refused(
                                 Rejection.BAD_MEMBER_URLS,
                                 "URL address does not have the form \"host:port\":"
                                         + " http://10.10.10.12"));
         assertThat(members.add(List.of(), false).join())
-                .isEqualTo(new Answer.Refused(Rejection.BAD_MEMBER_URLS, "no valid URLs given"));
+                .isEqualTo(new Response.Refused(Rejection.BAD_MEMBER_URLS, "no valid URLs given"));
     }
 
     @Test
     void aUrlThatIsTakenIsRefused() {
         assertThat(add("http://localhost:2380"))
-                .isEqualTo(new Answer.Refused(Rejection.PEER_URL_EXISTS, ""));
+                .isEqualTo(new Response.Refused(Rejection.PEER_URL_EXISTS, ""));
     }
 
     @Test
     void aRemovedMemberNeverComesBack() {
-        var added = ((Answer.Changed) add(URL)).member();
+        var added = ((Response.Changed) add(URL)).member();
         assertThat(members.remove(added.id()).join())
-                .isEqualTo(new Answer.Changed(added, members.list()));
+                .isEqualTo(new Response.Changed(added, members.list()));
         assertThat(members.remove(added.id()).join())
-                .isEqualTo(new Answer.RemovedForEver(added.id()));
-        assertThat(add(URL)).isEqualTo(new Answer.RemovedForEver(added.id()));
+                .isEqualTo(new Response.AlreadyRemoved(added.id()));
+        assertThat(add(URL)).isEqualTo(new Response.AlreadyRemoved(added.id()));
     }
 
     @Test
     void anUnknownMemberIsNotFound() {
-        var refused = new Answer.Refused(Rejection.MEMBER_NOT_FOUND, "");
+        var refused = new Response.Refused(Rejection.MEMBER_NOT_FOUND, "");
         assertThat(members.update(new MemberId(7), List.of(URL)).join()).isEqualTo(refused);
         assertThat(members.promote(new MemberId(7)).join()).isEqualTo(refused);
     }
@@ -78,28 +78,28 @@ final class ReplicatedMembersTest {
     @Test
     void aChangeRightBehindAnotherIsWaitedForButNotForEver() {
         replica.refuseChanges(3);
-        var added = ((Answer.Changed) add(URL)).member();
+        var added = ((Response.Changed) add(URL)).member();
         replica.refuseChanges(1);
-        assertThat(members.remove(added.id()).join()).isInstanceOf(Answer.Changed.class);
+        assertThat(members.remove(added.id()).join()).isInstanceOf(Response.Changed.class);
 
         replica.refuseChanges(Integer.MAX_VALUE);
         assertThat(add("http://10.10.10.13:2380"))
                 .isEqualTo(
-                        new Answer.Failed(
-                                new Outcome.Change.NotApplied(Refusal.CHANGE_IN_PROGRESS)));
+                        new Response.Failed(
+                                new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS)));
     }
 
     @Test
     void aVoterCannotBePromoted() {
         assertThat(members.promote(FakeReplica.SELF).join())
-                .isEqualTo(new Answer.Refused(Rejection.NOT_A_LEARNER, ""));
+                .isEqualTo(new Response.Refused(Rejection.NOT_A_LEARNER, ""));
     }
 
     @Test
     void aLearnerBecomesAVoter() {
-        var learner = ((Answer.Changed) members.add(List.of(URL), true).join()).member();
+        var learner = ((Response.Changed) members.add(List.of(URL), true).join()).member();
         assertThat(learner.learner()).isTrue();
-        var promoted = (Answer.Changed) members.promote(learner.id()).join();
+        var promoted = (Response.Changed) members.promote(learner.id()).join();
         assertThat(promoted.member().learner()).isFalse();
         assertThat(members.promotions()).isEqualTo(1);
     }
@@ -108,17 +108,17 @@ final class ReplicatedMembersTest {
     void withoutALeaderNothingChanges() {
         replica.loseLeader();
         assertThat(add(URL))
-                .isEqualTo(new Answer.Failed(new Outcome.Change.NotApplied(Refusal.NO_LEADER)));
+                .isEqualTo(new Response.Failed(new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER)));
         assertThat(members.leader()).isEmpty();
     }
 
-    private Answer add(String url) {
-        CompletableFuture<Answer> answer = members.add(List.of(url), false);
+    private Response add(String url) {
+        CompletableFuture<Response> answer = members.add(List.of(url), false);
         return answer.join();
     }
 
-    private static Time at(long seconds) {
-        return new Time() {
+    private static TimeSource at(long seconds) {
+        return new TimeSource() {
             @Override
             public long nanos() {
                 return 0;

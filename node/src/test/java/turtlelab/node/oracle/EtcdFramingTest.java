@@ -1,15 +1,15 @@
 package turtlelab.node.oracle;
 
 import java.nio.file.Path;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * Tests that real etcd frames its responses as {@link HttpFramingTest} expects of a node.
  */
 class EtcdFramingTest extends HttpFramingTest {
     @Override
-    Server start(Path folder) throws Exception {
-        Thorough.only("etcd does not change by itself");
+    OracleServer start(Path folder) throws Exception {
+        ThoroughMode.only("etcd does not change by itself");
         RealEtcd.assumeInstalled();
         return RealEtcd.start(folder);
     }

@@ -19,20 +19,20 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class HttpFramingTest {
-    private static final int PATIENCE_MILLIS = 10_000;
+    private static final int TIMEOUT_MILLIS = 10_000;
     private static final String CAMPAIGN = "{\"name\":\"cG9uZA==\",\"value\":\"bmV3dA==\"}";
 
-    private Server server;
-    private HttpParty http;
+    private OracleServer server;
+    private ScriptHttpClient http;
 
-    Server start(Path folder) throws Exception {
-        return WholeNode.start(folder);
+    OracleServer start(Path folder) throws Exception {
+        return InProcessNode.start(folder);
     }
 
     @BeforeAll
     void open(@TempDir Path folder) throws Exception {
         server = start(folder);
-        http = new HttpParty(server.url());
+        http = new ScriptHttpClient(server.url());
     }
 
     @AfterAll
@@ -45,7 +45,7 @@ class HttpFramingTest {
 
     @Test
     void eachEventOfAWatchComesWithTheEndOfItsChunk() throws Exception {
-        try (var stream = ask("POST /v3/watch", "{\"create_request\":{\"key\":\"YQ==\"}}")) {
+        try (var stream = request("POST /v3/watch", "{\"create_request\":{\"key\":\"YQ==\"}}")) {
             head(stream);
             assertThat(event(stream)).contains("\"created\":true");
             for (var value : new String[] {"bmV3dA==", "YWFh".repeat(100_000), "ZWZ0"}) {
@@ -62,7 +62,7 @@ class HttpFramingTest {
     @Test
     void theLeaderOfAnElectionComesWithTheEndOfItsChunk() throws Exception {
         http.send("POST", "/v3/election/campaign", CAMPAIGN);
-        try (var stream = ask("POST /v3/election/observe", "{\"name\":\"cG9uZA==\"}")) {
+        try (var stream = request("POST /v3/election/observe", "{\"name\":\"cG9uZA==\"}")) {
             head(stream);
             assertThat(event(stream)).contains("bmV3dA==");
         }
@@ -70,7 +70,7 @@ class HttpFramingTest {
 
     @Test
     void eachEventOfAV2StreamComesWithTheEndOfItsChunk() throws Exception {
-        try (var stream = ask("GET /v2/keys/pond?wait=true&stream=true", "")) {
+        try (var stream = request("GET /v2/keys/pond?wait=true&stream=true", "")) {
             head(stream);
             for (var value : new String[] {"newt", "eft"}) {
                 http.send("PUT", "/v2/keys/pond?value=" + value, "");
@@ -80,8 +80,8 @@ class HttpFramingTest {
     }
 
     @Test
-    void aConnectionServesTheNextRequestBehindTheLastChunk() throws Exception {
-        try (var connection = ask("GET /v2/keys/reed?wait=true", "")) {
+    void aConnectionServesTheNextRequestAfterTheLastChunk() throws Exception {
+        try (var connection = request("GET /v2/keys/reed?wait=true", "")) {
             for (var value : new String[] {"newt", "eft"}) {
                 assertThat(head(connection)).startsWith("HTTP/1.1 200 OK");
                 http.send("PUT", "/v2/keys/reed?value=" + value, "");
@@ -102,9 +102,9 @@ class HttpFramingTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"/version", "/health", "/v2/keys/a", "/v2/members", "/v3/kv/put"})
-    void aMethodThatNobodyKnowsIsNotAllowed(String path) throws Exception {
+    void anUnknownMethodIsNotAllowed(String path) throws Exception {
         for (var method : new String[] {"QUERY", "TRACE", "PROPFIND", "get"}) {
-            try (var connection = ask(method + " " + path, "")) {
+            try (var connection = request(method + " " + path, "")) {
                 assertThat(head(connection))
                         .as(method)
                         .startsWith("HTTP/1.1 405 Method Not Allowed")
@@ -115,7 +115,7 @@ class HttpFramingTest {
 
     @ParameterizedTest
     @ValueSource(ints = {9_000, 500_000})
-    void aLongHeadIsServed(int length) throws Exception {
+    void longHeadersAreAccepted(int length) throws Exception {
         var cookie = "Cookie: " + "a".repeat(length);
         for (var path : new String[] {"/health", "/version", "/v2/keys/"}) {
             var request = "GET %s HTTP/1.1\r\nHost: a\r\n%s\r\n\r\n".formatted(path, cookie);
@@ -131,21 +131,21 @@ class HttpFramingTest {
     @Test
     void aLongPathIsRedirectedToItsCleanForm() throws Exception {
         var name = "a".repeat(30_000);
-        try (var connection = ask("OPTIONS /", "")) {
+        try (var connection = request("OPTIONS /", "")) {
             head(connection);
             send(connection, "PUT /v2/keys//" + name + " HTTP/1.1\r\nHost: a\r\n\r\n");
             assertThat(head(connection)).startsWith("HTTP/1.1 301").contains("/v2/keys/" + name);
         }
     }
 
-    private Socket ask(String methodAndPath, String body) throws IOException {
+    private Socket request(String methodAndPath, String body) throws IOException {
         var request = "%s HTTP/1.1\r\nHost: a\r\nContent-Length: %d\r\n\r\n%s";
         return connect(request.formatted(methodAndPath, body.length(), body));
     }
 
     private Socket connect(String request) throws IOException {
         var socket = new Socket(server.address().getAddress(), server.address().getPort());
-        socket.setSoTimeout(PATIENCE_MILLIS);
+        socket.setSoTimeout(TIMEOUT_MILLIS);
         send(socket, request);
         return socket;
     }

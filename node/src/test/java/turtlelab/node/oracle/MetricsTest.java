@@ -61,11 +61,11 @@ class MetricsTest {
     @TempDir private Path folder;
 
     @Test
-    void aWholeNodeTellsWhatEtcdTells() throws Exception {
-        try (var node = WholeNode.start(folder);
-                var speaker = new Speaker(node);
-                var http = new HttpParty(node.url())) {
-            assertThat(countsOfOperations(speaker, http)).isEqualTo(COUNTED);
+    void aNodeExportsEtcdsMetrics() throws Exception {
+        try (var node = InProcessNode.start(folder);
+                var runner = new OracleScriptRunner(node);
+                var http = new ScriptHttpClient(node.url())) {
+            assertThat(countsOfOperations(runner, http)).isEqualTo(COUNTED);
             var ours = described(page(http));
             assertThat(ours).containsAll(listed(false));
             assertThat(names(ours)).doesNotContainAnyElementsOf(names(listed(true)));
@@ -73,13 +73,13 @@ class MetricsTest {
     }
 
     @Test
-    void aRealEtcdStillTellsTheSame() throws Exception {
+    void aRealEtcdStillExportsTheSame() throws Exception {
         RealEtcd.assumeInstalled();
         try (var etcd = RealEtcd.start(folder);
-                var speaker = new Speaker(etcd);
-                var http = new HttpParty(etcd.url())) {
+                var runner = new OracleScriptRunner(etcd);
+                var http = new ScriptHttpClient(etcd.url())) {
             // Some metrics appear only after the first request.
-            assertThat(countsOfOperations(speaker, http)).isEqualTo(COUNTED);
+            assertThat(countsOfOperations(runner, http)).isEqualTo(COUNTED);
             var all = new TreeSet<>(listed(false));
             all.addAll(listed(true));
             assertThat(described(page(http))).containsExactlyElementsOf(all);
@@ -87,7 +87,7 @@ class MetricsTest {
     }
 
     @Test
-    void whatIsLackingStandsInTheBookOfDifferences() throws IOException {
+    void missingMetricsAreDocumentedAsDifferences() throws IOException {
         var book = Files.readString(Path.of("../docs/differences-from-etcd.md"));
         assertThat(names(listed(true)))
                 .isNotEmpty()
@@ -95,10 +95,10 @@ class MetricsTest {
     }
 
     @Test
-    void whatIsDoneIsMeasured() throws Exception {
-        try (var node = WholeNode.start(folder);
-                var speaker = new Speaker(node);
-                var http = new HttpParty(node.url())) {
+    void operationsAreMeasured() throws Exception {
+        try (var node = InProcessNode.start(folder);
+                var runner = new OracleScriptRunner(node);
+                var http = new ScriptHttpClient(node.url())) {
             var before = values(page(http));
             for (var request :
                     List.of(
@@ -112,9 +112,9 @@ class MetricsTest {
                             "GET /v2/keys/x",
                             "grpc Lease/LeaseGrant TTL: 60",
                             "POST /v3/maintenance/snapshot {}")) {
-                speaker.answer(List.of(request));
+                runner.response(List.of(request));
             }
-            speaker.answer(
+            runner.response(
                     List.of(
                             "open w Watch/Watch",
                             "> create_request { key: \"a\" start_revision: 2 }",
@@ -146,9 +146,9 @@ class MetricsTest {
     }
 
     /** The lines of the page for the series that {@link #COUNTED} names. */
-    private static String countsOfOperations(Speaker speaker, HttpParty http) throws Exception {
+    private static String countsOfOperations(OracleScriptRunner runner, ScriptHttpClient http) throws Exception {
         for (var request : OPERATIONS.lines().toList()) {
-            speaker.answer(List.of(request));
+            runner.response(List.of(request));
         }
         var series = COUNTED.lines().map(line -> line.split(" ", 2)[0]).toList();
         return page(http)
@@ -157,7 +157,7 @@ class MetricsTest {
                 .collect(Collectors.joining("\n", "", "\n"));
     }
 
-    private static String page(HttpParty http) throws Exception {
+    private static String page(ScriptHttpClient http) throws Exception {
         var answer = http.send("GET", "/metrics", "");
         assertThat(answer).startsWith("200 ");
         return answer.substring(4);

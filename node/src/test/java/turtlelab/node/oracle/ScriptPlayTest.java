@@ -31,69 +31,69 @@ class ScriptPlayTest {
             refused
             """;
 
-    private final Script script = Script.parse(TEXT);
+    private final OracleScript script = OracleScript.parse(TEXT);
 
     /**
  * A fake that returns canned responses and records the requests.
  */
-    private record Party(List<String> answers, List<String> asked) implements Script.Party {
-        static Party saying(String... answers) {
-            return new Party(new ArrayList<>(List.of(answers)), new ArrayList<>());
+    private record FakeResponder(List<String> responses, List<String> requests) implements OracleScript.Responder {
+        static FakeResponder returning(String... responses) {
+            return new FakeResponder(new ArrayList<>(List.of(responses)), new ArrayList<>());
         }
 
         @Override
-        public String answer(List<String> request) {
-            asked.add(String.join("\n", request));
-            return answers.removeFirst();
+        public String response(List<String> request) {
+            requests.add(String.join("\n", request));
+            return responses.removeFirst();
         }
     }
 
-    private List<String> surprises(Party party, boolean isEtcd) throws Exception {
-        return script.surprises(script.play(party, isEtcd), isEtcd);
+    private List<String> mismatches(FakeResponder responder, boolean isEtcd) throws Exception {
+        return script.mismatches(script.play(responder, isEtcd), isEtcd);
     }
 
     @Test
-    void whoeverAnswersAsExpectedSurprisesNobody() throws Exception {
-        assertThat(surprises(Party.saying("a\n1", "ours", "refused"), false)).isEmpty();
-        assertThat(surprises(Party.saying("a\n1", "theirs"), true)).isEmpty();
+    void expectedResponsesGiveNoMismatch() throws Exception {
+        assertThat(mismatches(FakeResponder.returning("a\n1", "ours", "refused"), false)).isEmpty();
+        assertThat(mismatches(FakeResponder.returning("a\n1", "theirs"), true)).isEmpty();
     }
 
     @Test
-    void anAnswerThatIsAnotherOneIsToldBesideTheOneExpected() throws Exception {
-        assertThat(surprises(Party.saying("a\n2", "ours", "refused"), false))
+    void aDifferentResponseIsReportedWithTheExpectedOne() throws Exception {
+        assertThat(mismatches(FakeResponder.returning("a\n2", "ours", "refused"), false))
                 .containsExactly("get a\n----\na\n1\nbut was\nget a\n----\na\n2\n");
     }
 
     @Test
-    void theAnswerOfTheOtherEngineIsASurprise() throws Exception {
-        assertThat(surprises(Party.saying("a\n1", "theirs", "refused"), false)).hasSize(1);
-        assertThat(surprises(Party.saying("a\n1", "ours"), true)).hasSize(1);
+    void theResponseOfTheOtherEngineIsAMismatch() throws Exception {
+        assertThat(mismatches(FakeResponder.returning("a\n1", "theirs", "refused"), false)).hasSize(1);
+        assertThat(mismatches(FakeResponder.returning("a\n1", "ours"), true)).hasSize(1);
     }
 
     @Test
-    void nothingIsLeftOutButWhatEtcdWouldNotSurvive() throws Exception {
-        var node = Party.saying("", "", "");
-        assertThat(surprises(node, false)).hasSize(3);
-        assertThat(node.asked()).containsExactly("get a", "get b", "crash");
-        var etcd = Party.saying("", "");
-        assertThat(surprises(etcd, true)).hasSize(2);
-        assertThat(etcd.asked()).containsExactly("get a", "get b");
+    void onlyRequestsThatCrashEtcdAreSkipped() throws Exception {
+        var node = FakeResponder.returning("", "", "");
+        assertThat(mismatches(node, false)).hasSize(3);
+        assertThat(node.requests()).containsExactly("get a", "get b", "crash");
+        var etcd = FakeResponder.returning("", "");
+        assertThat(mismatches(etcd, true)).hasSize(2);
+        assertThat(etcd.requests()).containsExactly("get a", "get b");
     }
 
     @Test
-    void whatIsRecordedIsTheNewAnswerOfEtcdAndNothingElse() throws Exception {
-        var recorded = Script.recorded(TEXT, script.play(Party.saying("a\n2", "theirs"), true));
+    void recordingReplacesOnlyEtcdsResponse() throws Exception {
+        var recorded = OracleScript.recorded(TEXT, script.play(FakeResponder.returning("a\n2", "theirs"), true));
         assertThat(recorded).isEqualTo(TEXT.replace("a\n1\n", "a\n2\n"));
     }
 
     @Test
-    void theMaskHidesWhoAndWhenAndNothingElse() {
+    void theMaskHidesOnlyValuesThatVary() {
         var header =
                 "header { cluster_id: 14841639068965178418 member_id: 10276657743932975437"
                         + " revision: 3 raft_term: 2 } count: 1";
-        assertThat(Mask.over(header)).isEqualTo("header { <ids> revision: 3 <term> } count: 1");
-        assertThat(Mask.over(header.replace("178418", "178419"))).contains("14841639068965178419");
-        assertThat(Mask.over("TTL: 60 keys: 1")).isEqualTo("TTL: 60 keys: 1");
-        assertThat(Mask.over("a\n\nb")).isEqualTo("a\n¶\nb");
+        assertThat(ResponseMask.apply(header)).isEqualTo("header { <ids> revision: 3 <term> } count: 1");
+        assertThat(ResponseMask.apply(header.replace("178418", "178419"))).contains("14841639068965178419");
+        assertThat(ResponseMask.apply("TTL: 60 keys: 1")).isEqualTo("TTL: 60 keys: 1");
+        assertThat(ResponseMask.apply("a\n\nb")).isEqualTo("a\n¶\nb");
     }
 }

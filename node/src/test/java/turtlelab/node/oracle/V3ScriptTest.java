@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 
 /**
  * Runs the same scripts against a node and real etcd, over gRPC, the JSON gateway and etcdctl. The scripts hold etcd's responses; {@code -Dv3.record=true} records them again from the installed etcd. Review the diff before you commit it.
@@ -31,10 +31,10 @@ class V3ScriptTest {
             })
     void aWholeNodeAnswersAsEtcdDid(String name, @TempDir Path folder) throws Exception {
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
-        var script = Script.parse(read(name));
-        try (var node = WholeNode.start(folder);
-                var speaker = new Speaker(node)) {
-            assertThat(script.surprises(script.play(speaker, false), false)).isEmpty();
+        var script = OracleScript.parse(read(name));
+        try (var node = InProcessNode.start(folder);
+                var scriptRunner = new OracleScriptRunner(node)) {
+            assertThat(script.mismatches(script.play(scriptRunner, false), false)).isEmpty();
         }
     }
 
@@ -47,20 +47,20 @@ class V3ScriptTest {
     void aRealEtcdStillAnswersSo(String name, @TempDir Path folder) throws Exception {
         boolean records = Boolean.getBoolean("v3.record");
         if (!records) {
-            Thorough.only("recorded answers don't change by themselves");
+            ThoroughMode.only("recorded answers don't change by themselves");
         }
         RealEtcd.assumeInstalled();
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
         var text = read(name);
-        var script = Script.parse(text);
+        var script = OracleScript.parse(text);
         try (var etcd = RealEtcd.start(folder);
-                var speaker = new Speaker(etcd)) {
-            var played = script.play(speaker, true);
+                var scriptRunner = new OracleScriptRunner(etcd)) {
+            var played = script.play(scriptRunner, true);
             if (records) {
-                Files.writeString(file(name), Script.recorded(text, played));
+                Files.writeString(file(name), OracleScript.recorded(text, played));
                 return;
             }
-            assertThat(script.surprises(played, true)).isEmpty();
+            assertThat(script.mismatches(played, true)).isEmpty();
         }
     }
 
@@ -70,19 +70,19 @@ class V3ScriptTest {
     }
 
     @Test
-    void everyDifferenceStandsInTheBookOfDifferences() throws IOException {
+    void everyDifferenceIsDocumented() throws IOException {
         var book = Files.readString(Path.of("../docs/differences-from-etcd.md"));
         var reasons =
                 blocks().stream()
                         .flatMap(block -> block.difference().stream())
-                        .map(Script.Difference::reason);
+                        .map(OracleScript.Difference::reason);
         assertThat(reasons).isNotEmpty().allSatisfy(reason -> assertThat(book).contains(reason));
     }
 
-    private static List<Script.Block> blocks() throws IOException {
-        var blocks = new ArrayList<Script.Block>();
+    private static List<OracleScript.Block> blocks() throws IOException {
+        var blocks = new ArrayList<OracleScript.Block>();
         for (var name : SCRIPTS) {
-            blocks.addAll(Script.parse(read(name)).blocks());
+            blocks.addAll(OracleScript.parse(read(name)).blocks());
         }
         return blocks;
     }

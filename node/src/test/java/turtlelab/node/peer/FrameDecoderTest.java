@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 final class FrameDecoderTest {
     @Test
     void framesAreCutOutOfAStreamThatComesInSingleBytes() {
-        var stream = new EmbeddedChannel(FrameDecoder.ofAcceptor());
-        stream.writeInbound(Unpooled.wrappedBuffer(Hello.magic()));
+        var stream = new EmbeddedChannel(FrameDecoder.forInbound());
+        stream.writeInbound(Unpooled.wrappedBuffer(HandshakeRequest.magic()));
         var bytes = Unpooled.wrappedBuffer(frame("one"), frame("three"));
         while (bytes.isReadable()) {
             stream.writeInbound(bytes.readBytes(1));
@@ -31,7 +31,7 @@ final class FrameDecoderTest {
         for (int bit = 0; bit < good.readableBytes() * 8; bit++) {
             var bad = good.copy();
             bad.setByte(bit / 8, bad.getByte(bit / 8) ^ 1 << bit % 8);
-            var stream = new EmbeddedChannel(FrameDecoder.ofCaller());
+            var stream = new EmbeddedChannel(FrameDecoder.forOutbound());
             try {
                 stream.writeInbound(bad);
             } catch (DecoderException _) {
@@ -42,9 +42,9 @@ final class FrameDecoderTest {
     }
 
     @Test
-    void aLengthOutOfBoundsEndsTheStreamBeforeAnythingIsKept() {
-        for (int length : new int[] {0, -1, FrameDecoder.LONGEST + 1, Integer.MAX_VALUE}) {
-            var stream = new EmbeddedChannel(FrameDecoder.ofCaller());
+    void aLengthOutOfBoundsEndsTheStreamBeforeBuffering() {
+        for (int length : new int[] {0, -1, FrameDecoder.MAX_FRAME_BYTES + 1, Integer.MAX_VALUE}) {
+            var stream = new EmbeddedChannel(FrameDecoder.forOutbound());
             var head = Unpooled.buffer().writeInt(length).writeInt(0);
             assertThatThrownBy(() -> stream.writeInbound(head))
                     .hasMessageContaining("frame of " + length + " bytes");
@@ -52,18 +52,18 @@ final class FrameDecoderTest {
     }
 
     @Test
-    void anotherBeginningIsNoMembersStream() {
-        var stream = new EmbeddedChannel(FrameDecoder.ofAcceptor());
+    void wrongMagicBytesAreRejected() {
+        var stream = new EmbeddedChannel(FrameDecoder.forInbound());
         assertThatThrownBy(() -> stream.writeInbound(Unpooled.copyInt(1, 2, 3)))
                 .hasMessageContaining("not a peer stream");
     }
 
     private static ByteBuf frame(String text) {
         var content = ByteBuffer.wrap(text.getBytes(StandardCharsets.UTF_8));
-        return FrameWriter.frame(UnpooledByteBufAllocator.DEFAULT, Frame.Kind.MESSAGE, content);
+        return FrameWriter.frame(UnpooledByteBufAllocator.DEFAULT, PeerFrame.Kind.MESSAGE, content);
     }
 
-    private static String text(Frame frame) {
+    private static String text(PeerFrame frame) {
         return frame.content().toString(StandardCharsets.UTF_8);
     }
 }

@@ -46,11 +46,11 @@ class PeerLoopTest {
     }
 
     @Test
-    void socketsAreServedWhenABusyEngineAttends() throws Exception {
+    void socketsAreServedWhenABusyEnginePolls() throws Exception {
         loop.start(
                 () -> {
                     while (!over.get()) {
-                        loop.attend();
+                        loop.runPending();
                     }
                 });
         assertThat(onSockets()).isEqualTo("raft");
@@ -73,12 +73,12 @@ class PeerLoopTest {
     }
 
     @Test
-    void aWakingAfterTheSocketsWereAttendedIsNotLost() throws Exception {
+    void aWakeupAfterTheSocketsWerePolledIsNotLost() throws Exception {
         var awake = new CountDownLatch(1);
         loop.start(
                 () -> {
                     wakeFromElsewhere();
-                    loop.attend();
+                    loop.runPending();
                     wakeFromElsewhere();
                     loop.sleep(LONG);
                     awake.countDown();

@@ -16,13 +16,13 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
-import turtlelab.node.pressure.load.Load;
-import turtlelab.node.pressure.load.NewKeys;
-import turtlelab.node.pressure.load.Watchers;
-import turtlelab.node.pressure.load.Writers;
+import turtlelab.node.pressure.load.StressLoad;
+import turtlelab.node.pressure.load.NewKeysLoad;
+import turtlelab.node.pressure.load.WatchersLoad;
+import turtlelab.node.pressure.load.WritersLoad;
 
 /**
  * Tests real processes under overload: a node serves each request or rejects it with a reason, never exits, and after a kill restarts with every acknowledged write. Cells marked {@code x} run briefly, the first of them always; {@code -Dheap.table=60} runs all cells for that many seconds each.
@@ -36,17 +36,17 @@ final class HeapTableTest {
             512    -      -     -     -      -
             """;
 
-    private static final Map<String, Supplier<Load>> LOADS =
+    private static final Map<String, Supplier<StressLoad>> LOADS =
             Map.of(
-                    "small", () -> new Writers(1000, 100),
-                    "100kB", () -> new Writers(512, 100_000),
-                    "1MB", () -> new Writers(128, 1_000_000),
-                    "keys", NewKeys::new,
-                    "watches", Watchers::new);
+                    "small", () -> new WritersLoad(1000, 100),
+                    "100kB", () -> new WritersLoad(512, 100_000),
+                    "1MB", () -> new WritersLoad(128, 1_000_000),
+                    "keys", NewKeysLoad::new,
+                    "watches", WatchersLoad::new);
 
     private static final int SECONDS = Integer.getInteger("heap.table", 0);
-    private static final int AT_ONCE = Thorough.times(1, 3);
-    private static final Duration A_MOMENT = Duration.ofSeconds(1);
+    private static final int CONCURRENCY = ThoroughMode.times(1, 3);
+    private static final Duration SHORT_RUN = Duration.ofSeconds(1);
 
     @TempDir private Path directory;
 
@@ -62,7 +62,7 @@ final class HeapTableTest {
         var lines = TABLE.lines().map(line -> line.split(" +", -1)).toList();
         for (var line : lines.subList(1, lines.size())) {
             for (int i = 1; i < line.length; i++) {
-                if (SECONDS > 0 || (line[i].equals("x") && cells.size() < AT_ONCE)) {
+                if (SECONDS > 0 || (line[i].equals("x") && cells.size() < CONCURRENCY)) {
                     cells.add(new Cell(Integer.parseInt(line[0]), lines.getFirst()[i]));
                 }
             }
@@ -76,7 +76,7 @@ final class HeapTableTest {
         var node = new TestNode(directory, 61, 1);
         var load = LOADS.get(cell.load).get();
         try (var process = start(node, cell)) {
-            load.play(address(node), SECONDS > 0 ? Duration.ofSeconds(SECONDS) : A_MOMENT);
+            load.run(address(node), SECONDS > 0 ? Duration.ofSeconds(SECONDS) : SHORT_RUN);
             assertThat(process.isAlive()).as(process::output).isTrue();
             assertThat(load.refusals().withoutReason()).isEmpty();
             process.kill();
@@ -96,7 +96,7 @@ final class HeapTableTest {
                         directory.resolve("log"),
                         Map.of("TURTLED_HEAP", cell.heap + "m", "TURTLED_BRIEF", ""),
                         node.flags(node.entry()));
-        eventually(() -> !process.isAlive() || node.answer("/health").contains("health"));
+        eventually(() -> !process.isAlive() || node.fetch("/health").contains("health"));
         assertThat(process.isAlive()).as(process::output).isTrue();
         return process;
     }

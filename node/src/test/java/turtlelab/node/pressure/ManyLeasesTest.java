@@ -26,7 +26,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.oracle.WholeNode;
+import turtlelab.node.oracle.InProcessNode;
 
 /**
  * Tests very many leases on one node over gRPC, and prints the cost per lease. {@code -Dleases=100000} is the documented scale.
@@ -34,26 +34,26 @@ import turtlelab.node.oracle.WholeNode;
 final class ManyLeasesTest {
     private static final int LEASES = Integer.getInteger("leases", 5_000);
     private static final int EXPIRING = 800;
-    private static final int AT_ONCE = 256;
-    private static final int PATIENCE_SECONDS = 60;
+    private static final int CONCURRENCY = 256;
+    private static final int TIMEOUT_SECONDS = 60;
 
     /**
  * The heap limit per lease; about 870 bytes were measured.
  */
-    private static final int MOST_BYTES = 2_000;
+    private static final int MAX_BYTES = 2_000;
 
     private static final int SPARE_BYTES = 16 << 20;
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
     @TempDir private static Path directory;
-    private static WholeNode node;
+    private static InProcessNode node;
 
     private ManagedChannel channel;
 
     @BeforeAll
     static void start() throws Exception {
-        node = WholeNode.start(directory);
+        node = InProcessNode.start(directory);
     }
 
     @AfterAll
@@ -82,14 +82,14 @@ final class ManyLeasesTest {
                 "%d leases: %d bytes of heap each, granted in %d ms%n",
                 LEASES, each, took / 1_000_000);
         assertThat(listed()).isEqualTo(LEASES);
-        assertThat(each * LEASES).isLessThan((long) MOST_BYTES * LEASES + SPARE_BYTES);
+        assertThat(each * LEASES).isLessThan((long) MAX_BYTES * LEASES + SPARE_BYTES);
     }
 
     /**
  * Leases that are due together expire at a thousand a second, while writes continue.
  */
     @Test
-    void manyLeasesThatEndTogetherHinderNobody() throws Exception {
+    void manyLeasesThatExpireTogetherDoNotBlockWrites() throws Exception {
         double before = expired();
         grant(EXPIRING, 2);
         long from = untilTheFirstEnds(before);
@@ -99,14 +99,14 @@ final class ManyLeasesTest {
             last = expired();
             double seconds = (System.nanoTime() - from) / 1e9;
             assertThat(last - before).isLessThanOrEqualTo(1_000 * (seconds + 0.2));
-            assertThat(seconds).isLessThan(PATIENCE_SECONDS);
+            assertThat(seconds).isLessThan(TIMEOUT_SECONDS);
         }
         assertThat(last).isEqualTo(before + EXPIRING);
     }
 
     /** A moment after which all of them end, not long before the first does. */
     private static long untilTheFirstEnds(double before) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
         long none = System.nanoTime();
         for (long asked = none; expired() == before; asked = System.nanoTime()) {
             none = asked;
@@ -121,7 +121,7 @@ final class ManyLeasesTest {
         var request = LeaseGrantRequest.newBuilder().setTTL(ttlSeconds).build();
         var underWay = new ArrayDeque<ListenableFuture<LeaseGrantResponse>>();
         for (int i = 0; i < leases; i++) {
-            if (underWay.size() == AT_ONCE) {
+            if (underWay.size() == CONCURRENCY) {
                 granted(underWay.remove());
             }
             underWay.add(stub.leaseGrant(request));
@@ -132,12 +132,12 @@ final class ManyLeasesTest {
     }
 
     private static void granted(ListenableFuture<LeaseGrantResponse> grant) throws Exception {
-        assertThat(grant.get(PATIENCE_SECONDS, TimeUnit.SECONDS).getID()).isPositive();
+        assertThat(grant.get(TIMEOUT_SECONDS, TimeUnit.SECONDS).getID()).isPositive();
     }
 
     private void put() {
         KVGrpc.newBlockingStub(channel)
-                .withDeadlineAfter(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                 .put(PutRequest.newBuilder().setKey(ByteString.copyFromUtf8("k")).build());
     }
 

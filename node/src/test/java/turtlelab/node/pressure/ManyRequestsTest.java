@@ -32,14 +32,14 @@ import turtlelab.node.http.TestPort;
  */
 class ManyRequestsTest {
     private static final int LARGE = 100_000;
-    private static final int ROOM = 250_000;
+    private static final int BUDGET = 250_000;
     private static final String OVERLOAD = "RESOURCE_EXHAUSTED: etcdserver: too many requests";
 
     private TestPort port;
     private ManagedChannel channel;
 
-    private void open(Duration patience) throws Exception {
-        port = new TestPort(new RequestLimits(128, 1_572_864, 1 << 24, ROOM, patience));
+    private void open(Duration timeout) throws Exception {
+        port = new TestPort(new RequestLimits(128, 1_572_864, 1 << 24, BUDGET, timeout));
         channel = NettyChannelBuilder.forAddress(port.address()).usePlaintext().build();
     }
 
@@ -76,7 +76,7 @@ class ManyRequestsTest {
     }
 
     @Test
-    void whoHasWaitedInVainIsToldWhyAndNothingWasDone() throws Exception {
+    void aRequestThatTimesOutWaitingGetsTheReasonAndIsNotApplied() throws Exception {
         open(Duration.ofMillis(50));
         var held = List.of(held(), held());
         assertThatThrownBy(() -> put("k", LARGE).get(20, TimeUnit.SECONDS))
@@ -88,7 +88,7 @@ class ManyRequestsTest {
     }
 
     @Test
-    void whoGivesUpWaitingLeavesItsPlaceToOthers() throws Exception {
+    void aCancelledRequestLeavesTheQueue() throws Exception {
         open(Duration.ofMinutes(1));
         var held = List.of(held(), held());
         for (int i = 0; i < 10; i++) {
@@ -105,7 +105,7 @@ class ManyRequestsTest {
     private CompletableFuture<Void> held() throws Exception {
         var created = new CompletableFuture<WatchResponse>();
         var end = new CompletableFuture<Void>();
-        var requests = WatchGrpc.newStub(channel).watch(new Answers(created));
+        var requests = WatchGrpc.newStub(channel).watch(new Responses(created));
         var large = WatchCreateRequest.newBuilder().setKey(utf8("w".repeat(LARGE)));
         requests.onNext(WatchRequest.newBuilder().setCreateRequest(large).build());
         assertThat(created.get(20, TimeUnit.SECONDS).getCreated()).isTrue();
@@ -113,11 +113,11 @@ class ManyRequestsTest {
         return end;
     }
 
-    private record Answers(CompletableFuture<WatchResponse> first)
+    private record Responses(CompletableFuture<WatchResponse> first)
             implements StreamObserver<WatchResponse> {
         @Override
-        public void onNext(WatchResponse answer) {
-            first.complete(answer);
+        public void onNext(WatchResponse response) {
+            first.complete(response);
         }
 
         @Override

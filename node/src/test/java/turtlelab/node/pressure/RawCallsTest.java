@@ -35,7 +35,7 @@ import turtlelab.node.http.TestPort;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class RawCallsTest {
     /** No field has number 0. */
-    private static final byte[] NONSENSE = {0, 1, 2, 3};
+    private static final byte[] MALFORMED = {0, 1, 2, 3};
 
     private final TestPort port = port();
     private ManagedChannel channel;
@@ -68,16 +68,16 @@ class RawCallsTest {
     }
 
     @Test
-    void whatIsNoMessageIsSaidToBeNone() {
+    void aMalformedMessageIsReportedAsSuch() {
         var why = "INTERNAL: grpc: error unmarshalling request";
-        assertRefused(() -> txn(NONSENSE), why);
+        assertRefused(() -> txn(MALFORMED), why);
         var truncated = Arrays.copyOf(nested(3), nested(3).length - 1);
         assertRefused(() -> txn(truncated), why);
         var watch = raw(WatchGrpc.getWatchMethod());
         assertRefused(
                 () ->
                         ClientCalls.blockingServerStreamingCall(
-                                        channel, watch, CallOptions.DEFAULT, NONSENSE)
+                                        channel, watch, CallOptions.DEFAULT, MALFORMED)
                                 .next(),
                 why);
         assertThat(txn(nested(1)).getSucceeded()).isTrue();

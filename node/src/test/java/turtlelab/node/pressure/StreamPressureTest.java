@@ -46,7 +46,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.oracle.WholeNode;
+import turtlelab.node.oracle.InProcessNode;
 
 /**
  * Tests gRPC streams whose clients request a lot or read slowly.
@@ -62,13 +62,13 @@ final class StreamPressureTest {
                             + "\"blob\":\"([A-Za-z0-9+/=]+)\"}}");
 
     @TempDir private static Path directory;
-    private static WholeNode node;
+    private static InProcessNode node;
 
     private ManagedChannel channel;
 
     @BeforeAll
     static void start() throws Exception {
-        node = WholeNode.start(directory);
+        node = InProcessNode.start(directory);
     }
 
     @AfterAll
@@ -84,11 +84,11 @@ final class StreamPressureTest {
     @AfterEach
     void disconnect() throws InterruptedException {
         channel.shutdownNow().awaitTermination(20, TimeUnit.SECONDS);
-        eventually(() -> figure("etcd_debugging_mvcc_watch_stream_total") == 0);
+        eventually(() -> metric("etcd_debugging_mvcc_watch_stream_total") == 0);
     }
 
     @Test
-    void tenThousandWatchesOnOneStreamAreToldOneWrite() throws Exception {
+    void tenThousandWatchesOnOneStreamReceiveOneWrite() throws Exception {
         var stream = watch(channel);
         stream.take(Integer.MAX_VALUE);
         for (int i = 0; i < 10_000; i++) {
@@ -117,8 +117,8 @@ final class StreamPressureTest {
             stream.send(WatchRequest.newBuilder().setCancelRequest(cancel).build());
         }
         stream.await(10_000);
-        assertThat(figure("etcd_debugging_mvcc_watcher_total")).isZero();
-        assertThat(figure("etcd_debugging_mvcc_watch_stream_total")).isOne();
+        assertThat(metric("etcd_debugging_mvcc_watcher_total")).isZero();
+        assertThat(metric("etcd_debugging_mvcc_watch_stream_total")).isOne();
     }
 
     @Test
@@ -138,22 +138,22 @@ final class StreamPressureTest {
                 put(KEY, 50_000);
             }
             for (long next = from + 1; next <= from + 200; next++) {
-                next = reader.heard(next);
+                next = reader.received(next);
             }
             // Of ten megabytes the node holds those in flight and one queued mebibyte.
-            assertThat(figure("etcd_debugging_mvcc_pending_events_total"))
+            assertThat(metric("etcd_debugging_mvcc_pending_events_total"))
                     .isBetween(1.0, 2.0 * MEBI / 50_000);
         } finally {
             others.shutdownNow();
         }
         silent.take(Integer.MAX_VALUE);
         for (long next = from + 1; next <= from + 200; next++) {
-            next = silent.heard(next);
+            next = silent.received(next);
         }
     }
 
     @Test
-    void whoKeepsLeasesAliveAndNeverListensHindersNobody() throws Exception {
+    void aKeepaliveClientThatNeverReadsDoesNotBlockOthers() throws Exception {
         var lease = LeaseGrpc.newBlockingStub(channel);
         var id = lease.leaseGrant(LeaseGrantRequest.newBuilder().setTTL(600).build()).getID();
         var request = LeaseKeepAliveRequest.newBuilder().setID(id).build();
@@ -165,11 +165,11 @@ final class StreamPressureTest {
         }
         var others = channel();
         try {
-            var heard = new Stream<>(others, LeaseGrpc.getLeaseKeepAliveMethod());
-            heard.take(1);
-            heard.send(request);
-            LeaseKeepAliveResponse answer = heard.next();
-            assertThat(answer.getTTL()).isEqualTo(600);
+            var received = new Stream<>(others, LeaseGrpc.getLeaseKeepAliveMethod());
+            received.take(1);
+            received.send(request);
+            LeaseKeepAliveResponse response = received.next();
+            assertThat(response.getTTL()).isEqualTo(600);
         } finally {
             others.shutdownNow();
         }
@@ -205,15 +205,15 @@ final class StreamPressureTest {
         put(KEY, 100_000);
         var blobs = ByteString.EMPTY;
         long left = Long.MAX_VALUE;
-        var answers =
+        var responses =
                 MaintenanceGrpc.newBlockingStub(channel)
                         .withDeadlineAfter(60, TimeUnit.SECONDS)
                         .snapshot(SnapshotRequest.getDefaultInstance());
-        while (answers.hasNext()) {
-            var answer = answers.next();
-            assertThat(answer.getRemainingBytes()).isLessThanOrEqualTo(left);
-            left = answer.getRemainingBytes();
-            blobs = blobs.concat(answer.getBlob());
+        while (responses.hasNext()) {
+            var response = responses.next();
+            assertThat(response.getRemainingBytes()).isLessThanOrEqualTo(left);
+            left = response.getRemainingBytes();
+            blobs = blobs.concat(response.getBlob());
         }
         assertThat(left).isZero();
         var bytes = blobs.toByteArray();
@@ -249,16 +249,16 @@ final class StreamPressureTest {
 
     /** As etcd 3.4.23 frames it. */
     @Test
-    void theGatewayTellsASnapshotInLinesThatCountDownToItsChecksum() throws Exception {
+    void theGatewayStreamsASnapshotInLinesThatCountDownToItsChecksum() throws Exception {
         put(KEY, MEBI);
         var request =
                 HttpRequest.newBuilder(URI.create(node.url() + "/v3/maintenance/snapshot"))
                         .POST(HttpRequest.BodyPublishers.ofString("{}"))
                         .build();
-        var answer = HTTP.send(request, BodyHandlers.ofString());
-        assertThat(answer.headers().firstValue("Content-Type")).hasValue("application/json");
-        assertThat(answer.body()).endsWith("\"}}\n");
-        var lines = answer.body().lines().toList();
+        var response = HTTP.send(request, BodyHandlers.ofString());
+        assertThat(response.headers().firstValue("Content-Type")).hasValue("application/json");
+        assertThat(response.body()).endsWith("\"}}\n");
+        var lines = response.body().lines().toList();
         var sent = 0L;
         var told = new ArrayList<Long>();
         for (var line : lines) {
@@ -322,7 +322,7 @@ final class StreamPressureTest {
                 .getRevision();
     }
 
-    private static double figure(String name) {
+    private static double metric(String name) {
         var page = HttpRequest.newBuilder(URI.create(node.url() + "/metrics")).build();
         try {
             return HTTP.send(page, BodyHandlers.ofLines())
@@ -340,7 +340,7 @@ final class StreamPressureTest {
  * A call that receives responses only on demand.
  */
     private static final class Stream<Q, A> extends ClientCall.Listener<A> {
-        private final LinkedBlockingQueue<A> answers = new LinkedBlockingQueue<>();
+        private final LinkedBlockingQueue<A> responses = new LinkedBlockingQueue<>();
         private final ClientCall<Q, A> call;
 
         Stream(ManagedChannel channel, MethodDescriptor<Q, A> method) {
@@ -357,14 +357,14 @@ final class StreamPressureTest {
         }
 
         @Override
-        public void onMessage(A answer) {
-            answers.add(answer);
+        public void onMessage(A response) {
+            responses.add(response);
         }
 
         A next() throws InterruptedException {
-            var answer = answers.poll(30, TimeUnit.SECONDS);
-            assertThat(answer).as("an answer within thirty seconds").isNotNull();
-            return answer;
+            var response = responses.poll(30, TimeUnit.SECONDS);
+            assertThat(response).as("an answer within thirty seconds").isNotNull();
+            return response;
         }
 
         void await(int count) throws InterruptedException {
@@ -376,7 +376,7 @@ final class StreamPressureTest {
         /**
  * The last revision of the next response, which must start at the given one.
  */
-        long heard(long revision) throws InterruptedException {
+        long received(long revision) throws InterruptedException {
             var events = ((WatchResponse) next()).getEventsList();
             assertThat(events.getFirst().getKv().getModRevision()).isEqualTo(revision);
             return events.getLast().getKv().getModRevision();

@@ -11,26 +11,26 @@ import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.consensus.Status;
-import turtlelab.node.replica.upkeep.Soundness;
-import turtlelab.node.replica.upkeep.Upkeep;
-import turtlelab.node.replica.upkeep.UpkeepFigures;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.replica.upkeep.CorruptionGate;
+import turtlelab.node.replica.upkeep.Maintenance;
+import turtlelab.node.replica.upkeep.MaintenanceMetrics;
 import turtlelab.node.replica.wire.CommandCodec;
 import turtlelab.node.replica.wire.ProposalId;
-import turtlelab.node.state.AnswerRoom;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.MemberRecords;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.State;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.StateView;
-import turtlelab.node.state.sum.Cut;
-import turtlelab.node.state.sum.Sums;
-import turtlelab.node.storage.ImageReader;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.state.sum.HashCheckpoint;
+import turtlelab.node.state.sum.StateHashes;
+import turtlelab.node.storage.StateSnapshotReader;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -41,22 +41,22 @@ public final class FakeReplica implements Replica {
     public static final ClusterId CLUSTER = ClusterId.ofHex("cdf818194e3a8c32");
 
     private final Storage storage = Storage.inMemory();
-    private final State state = State.open(storage);
-    private final Bells published = new Bells();
+    private final ReplicatedState state = ReplicatedState.open(storage);
+    private final ApplyNotifier published = new ApplyNotifier();
     private final List<V2Listener> listeners = new CopyOnWriteArrayList<>();
-    private final Map<MemberId, Status.PeerProgress> progress = new HashMap<>();
+    private final Map<MemberId, RaftStatus.PeerProgress> progress = new HashMap<>();
     private Membership membership = Membership.EMPTY;
     private long index;
     private long term = 2;
     private boolean led = true;
     private boolean learner;
-    private Refusal refusal = Refusal.NO_LEADER;
-    private Optional<Refusal> transferRefusal = Optional.empty();
+    private RaftRefusal refusal = RaftRefusal.NO_LEADER;
+    private Optional<RaftRefusal> transferRefusal = Optional.empty();
     private Optional<Outcome.Reason> silence = Optional.empty();
     private int changesUnderWay;
     private boolean holdsReads;
-    private @Nullable Cut cut;
-    private final Soundness soundness = new Soundness();
+    private @Nullable HashCheckpoint hashCheckpoint;
+    private final CorruptionGate corruptionGate = new CorruptionGate();
     private MemberId leader = SELF;
 
     /**
@@ -75,20 +75,20 @@ public final class FakeReplica implements Replica {
     }
 
     /** From now on nothing is applied or confirmed, for this reason. */
-    public synchronized void refuse(Refusal reason) {
+    public synchronized void refuse(RaftRefusal reason) {
         led = false;
         refusal = reason;
     }
 
     /** From now on this member keeps its leadership, for this reason. */
-    public synchronized void refuseTransfers(Refusal reason) {
+    public synchronized void refuseTransfers(RaftRefusal reason) {
         transferRefusal = Optional.of(reason);
     }
 
     /**
  * From now on the outcome of every command is unknown.
  */
-    public synchronized void fallSilent(Outcome.Reason reason) {
+    public synchronized void failWithUnknown(Outcome.Reason reason) {
         silence = Optional.of(reason);
     }
 
@@ -109,8 +109,8 @@ public final class FakeReplica implements Replica {
     /**
  * Sets whether a follower responds to heartbeats.
  */
-    public synchronized void hear(MemberId follower, boolean answers) {
-        progress.put(follower, new Status.PeerProgress(index, answers, false));
+    public synchronized void setFollowerActive(MemberId follower, boolean active) {
+        progress.put(follower, new RaftStatus.PeerProgress(index, active, false));
     }
 
     /**
@@ -128,7 +128,7 @@ public final class FakeReplica implements Replica {
     }
 
     /** A new term begins, led by this member. */
-    public synchronized void findLeader() {
+    public synchronized void becomeLeader() {
         led = true;
         term++;
     }
@@ -144,7 +144,7 @@ public final class FakeReplica implements Replica {
     }
 
     @Override
-    public synchronized CompletableFuture<Outcome> execute(Command command, AnswerRoom room) {
+    public synchronized CompletableFuture<Outcome> execute(Command command, ResponseBudget budget) {
         if (!led) {
             return CompletableFuture.completedFuture(new Outcome.NotApplied(refusal));
         }
@@ -152,15 +152,15 @@ public final class FakeReplica implements Replica {
             return CompletableFuture.completedFuture(new Outcome.Unknown(silence.get()));
         }
         if (size(command) > ReplicaSettings.MAX_COMMAND_BYTES) {
-            var tooLarge = new Result.Refused(Rejection.REQUEST_TOO_LARGE);
+            var tooLarge = new ApplyResult.Refused(Rejection.REQUEST_TOO_LARGE);
             return CompletableFuture.completedFuture(new Outcome.Applied(tooLarge, index, term));
         }
-        var result = state.apply(command, term, room);
+        var result = state.apply(command, term, budget);
         state.publish(++index);
-        cut = state.cut(index);
-        published.ring();
-        if (result instanceof Result.V2(var answer)) {
-            listeners.forEach(listener -> listener.happened(List.of(answer)));
+        hashCheckpoint = state.checkpoint(index);
+        published.signal();
+        if (result instanceof ApplyResult.V2(var answer)) {
+            listeners.forEach(listener -> listener.onResults(List.of(answer)));
         }
         return CompletableFuture.completedFuture(new Outcome.Applied(result, index, term));
     }
@@ -174,61 +174,61 @@ public final class FakeReplica implements Replica {
             MembershipChange change, long term) {
         if (!led) {
             return CompletableFuture.completedFuture(
-                    new Outcome.Change.NotApplied(Refusal.NO_LEADER));
+                    new Outcome.Change.NotApplied(RaftRefusal.NO_LEADER));
         }
         if (changesUnderWay > 0) {
             changesUnderWay--;
             return CompletableFuture.completedFuture(
-                    new Outcome.Change.NotApplied(Refusal.CHANGE_IN_PROGRESS));
+                    new Outcome.Change.NotApplied(RaftRefusal.CHANGE_IN_PROGRESS));
         }
         var refusal = membership.refusal(change);
         if (refusal.isPresent()) {
-            return CompletableFuture.completedFuture(new Outcome.Change.DidNotFit(refusal.get()));
+            return CompletableFuture.completedFuture(new Outcome.Change.Rejected(refusal.get()));
         }
         membership = membership.after(change);
-        state.membersAre(
+        state.setMembers(
                 membership.peers().stream()
                         .map(
                                 peer ->
-                                        new MemberRecords.Place(
+                                        new MemberRecords.RaftMember(
                                                 peer.id(), peer.peerUrls(), peer.learner()))
                         .toList());
         state.countMembershipChange(change instanceof MembershipChange.Remove ? 2 : 1);
         state.publish(++index);
-        published.ring();
+        published.signal();
         return CompletableFuture.completedFuture(new Outcome.Change.Changed(membership));
     }
 
     @Override
-    public synchronized CompletableFuture<Outcome.ReadPoint> readPoint() {
+    public synchronized CompletableFuture<Outcome.ReadIndex> readIndex() {
         if (holdsReads) {
             return new CompletableFuture<>();
         }
         return CompletableFuture.completedFuture(
-                new Outcome.ReadPoint(led ? Optional.empty() : Optional.of(refusal), false));
+                new Outcome.ReadIndex(led ? Optional.empty() : Optional.of(refusal), false));
     }
 
     @Override
-    public synchronized CompletableFuture<Optional<Refusal>> transferLeadership(MemberId to) {
+    public synchronized CompletableFuture<Optional<RaftRefusal>> transferLeadership(MemberId to) {
         if (!led) {
-            return CompletableFuture.completedFuture(Optional.of(Refusal.NOT_LEADER));
+            return CompletableFuture.completedFuture(Optional.of(RaftRefusal.NOT_LEADER));
         }
         if (transferRefusal.isPresent()) {
             return CompletableFuture.completedFuture(transferRefusal);
         }
         return CompletableFuture.completedFuture(
-                membership.isVoter(to) ? Optional.empty() : Optional.of(Refusal.BAD_TRANSFEREE));
+                membership.isVoter(to) ? Optional.empty() : Optional.of(RaftRefusal.BAD_TRANSFEREE));
     }
 
     /**
  * Supports hashes; the state is in memory, so there is no file to maintain.
  */
     @Override
-    public Upkeep upkeep() {
-        return new Upkeep() {
+    public Maintenance maintenance() {
+        return new Maintenance() {
             @Override
-            public UpkeepFigures figures() {
-                return new UpkeepFigures();
+            public MaintenanceMetrics metrics() {
+                return new MaintenanceMetrics();
             }
 
             @Override
@@ -242,21 +242,21 @@ public final class FakeReplica implements Replica {
             }
 
             @Override
-            public CompletableFuture<Optional<Sums>> sums(Sums.Question question) {
-                var made = cut != null && cut.index() == question.index();
+            public CompletableFuture<Optional<StateHashes>> stateHashes(StateHashes.Request request) {
+                var made = hashCheckpoint != null && hashCheckpoint.index() == request.index();
                 return CompletableFuture.completedFuture(
-                        made ? Sums.of(cut, question, state.kv()) : Optional.empty());
+                        made ? StateHashes.of(hashCheckpoint, request, state.kv()) : Optional.empty());
             }
 
             @Override
-            public Soundness soundness() {
-                return soundness;
+            public CorruptionGate corruptionGate() {
+                return corruptionGate;
             }
 
             @Override
-            public CompletableFuture<ImageReader> image() {
+            public CompletableFuture<StateSnapshotReader> snapshot() {
                 state.save();
-                return CompletableFuture.completedFuture(storage.image(Mark.ORIGIN));
+                return CompletableFuture.completedFuture(storage.snapshot(SnapshotMetadata.ORIGIN));
             }
 
             @Override
@@ -280,8 +280,8 @@ public final class FakeReplica implements Replica {
     }
 
     @Override
-    public void onPublication(Runnable bell) {
-        published.add(bell);
+    public void onPublication(Runnable listener) {
+        published.add(listener);
     }
 
     @Override
@@ -290,10 +290,10 @@ public final class FakeReplica implements Replica {
     }
 
     @Override
-    public synchronized Status status() {
-        return new Status(
+    public synchronized RaftStatus status() {
+        return new RaftStatus(
                 SELF,
-                learner ? Role.LEARNER : led && leader.equals(SELF) ? Role.LEADER : Role.FOLLOWER,
+                learner ? RaftRole.LEARNER : led && leader.equals(SELF) ? RaftRole.LEADER : RaftRole.FOLLOWER,
                 led ? leader : MemberId.NONE,
                 term,
                 index,

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Result;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvAnswer;
+import turtlelab.node.state.kv.KvResponse;
 import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
@@ -30,19 +30,19 @@ class FakeReplicaTest {
         var key = Bytes.utf8("a");
         var put = new Operation.Put(key, Bytes.utf8("1"), 0, false, false, false);
         assertThat(replica.execute(new Command.Write(put)).join())
-                .isEqualTo(new Outcome.Applied(new Result.Kv(new KvResult.Put(null, 2), 2), 4, 2));
+                .isEqualTo(new Outcome.Applied(new ApplyResult.Kv(new KvResult.Put(null, 2), 2), 4, 2));
         var read = new Operation.Range(KeyRange.single(key), RangeOptions.ALL);
         assertThat(replica.state().kv().range(read))
                 .isInstanceOfSatisfying(
-                        KvAnswer.Answered.class,
-                        answered -> assertThat(answered.result().toString()).contains("31"));
+                        KvResponse.Success.class,
+                        success -> assertThat(success.result().toString()).contains("31"));
     }
 
     @Test
     void withoutALeaderNothingIsApplied() {
         replica.loseLeader();
         assertThat(replica.execute(new Command.SetClusterVersion("3.5.0")).join())
-                .isEqualTo(new Outcome.NotApplied(Refusal.NO_LEADER));
-        assertThat(replica.readPoint().join().confirmed()).isFalse();
+                .isEqualTo(new Outcome.NotApplied(RaftRefusal.NO_LEADER));
+        assertThat(replica.readIndex().join().confirmed()).isFalse();
     }
 }

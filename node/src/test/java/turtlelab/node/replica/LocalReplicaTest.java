@@ -20,19 +20,19 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.ClusterId;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.ChangeRefusal;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.replica.wire.CommandCodec;
 import turtlelab.node.replica.wire.ProposalId;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.storage.Storage;
 
@@ -41,8 +41,8 @@ class LocalReplicaTest {
     private static final Duration TIMEOUT = Duration.ofSeconds(7);
 
     @TempDir private Path folder;
-    private final HandTime time = new HandTime();
-    private final HandConsensus consensus = new HandConsensus();
+    private final ManualNodeTime time = new ManualNodeTime();
+    private final ManualConsensus consensus = new ManualConsensus();
     private LocalReplica replica;
     private long index;
 
@@ -50,7 +50,7 @@ class LocalReplicaTest {
     void open() throws IOException {
         replica = replica("state");
         replica.connect(consensus);
-        replica.roleChanged(new StateMachine.RoleChange(Role.LEADER, 1, SELF));
+        replica.roleChanged(new StateMachine.RoleChange(RaftRole.LEADER, 1, SELF));
     }
 
     @AfterEach
@@ -60,50 +60,50 @@ class LocalReplicaTest {
 
     @Test
     void aCommandIsAnsweredWithTheResultOfItsOwnApply() {
-        var answer = replica.execute(put("a"));
-        assertThat(answer).isNotDone();
+        var future = replica.execute(put("a"));
+        assertThat(future).isNotDone();
         apply(consensus.proposal(0).data());
-        assertThat(answer).isNotDone();
+        assertThat(future).isNotDone();
         replica.endOfBatch();
-        assertThat(await(answer))
+        assertThat(await(future))
                 .isInstanceOfSatisfying(
                         Outcome.Applied.class,
                         applied -> {
                             assertThat(applied.index()).isEqualTo(1);
-                            assertThat(applied.result()).isInstanceOf(Result.Kv.class);
+                            assertThat(applied.result()).isInstanceOf(ApplyResult.Kv.class);
                         });
         assertThat(replica.state().kv().revision()).isEqualTo(2);
         assertThat(replica.metrics().pending()).isZero();
     }
 
     @Test
-    void anEntryOfAnotherMemberChangesStateAndAnswersNobody() {
-        var answer = replica.execute(put("a"));
+    void anEntryOfAnotherMemberChangesStateAndCompletesNoProposal() {
+        var future = replica.execute(put("a"));
         var sameNumber = ByteBuffer.wrap(consensus.proposal(0).data().toByteArray());
         apply(Bytes.wrap(sameNumber.putLong(1, 99).array()));
         replica.endOfBatch();
         assertThat(replica.state().kv().revision()).isEqualTo(2);
-        assertThat(answer).isNotDone();
+        assertThat(future).isNotDone();
     }
 
     @Test
     void aProposalWaitsForALeader() {
         loseLeader();
-        var answer = replica.execute(put("a"));
+        var future = replica.execute(put("a"));
         assertThat(consensus.proposed()).isZero();
         findLeader();
         eventually(() -> consensus.proposed() == 1);
         apply(consensus.proposal(0).data());
         replica.endOfBatch();
-        assertThat(await(answer)).isInstanceOf(Outcome.Applied.class);
+        assertThat(await(future)).isInstanceOf(Outcome.Applied.class);
     }
 
     @Test
     void withoutALeaderInTimeNothingWasApplied() {
         loseLeader();
-        var answer = replica.execute(put("a"));
-        time.pass(TIMEOUT);
-        assertThat(await(answer)).isEqualTo(new Outcome.NotApplied(Refusal.NO_LEADER));
+        var future = replica.execute(put("a"));
+        time.advance(TIMEOUT);
+        assertThat(await(future)).isEqualTo(new Outcome.NotApplied(RaftRefusal.NO_LEADER));
         findLeader();
         assertThat(consensus.proposed()).isZero();
     }
@@ -111,11 +111,11 @@ class LocalReplicaTest {
     @Test
     void whatWasProposedAndNotSeenAgainIsUnknown() {
         var timedOut = replica.execute(put("a"));
-        time.pass(TIMEOUT);
+        time.advance(TIMEOUT);
         assertThat(await(timedOut)).isEqualTo(new Outcome.Unknown(Outcome.Reason.TIMED_OUT));
         var lost = replica.execute(put("b"));
         loseLeader();
-        time.pass(TIMEOUT);
+        time.advance(TIMEOUT);
         assertThat(await(lost)).isEqualTo(new Outcome.Unknown(Outcome.Reason.LEADER_LOST));
         apply(consensus.proposal(1).data());
         replica.endOfBatch();
@@ -126,50 +126,50 @@ class LocalReplicaTest {
  * Consensus retains the rejection callbacks of thousands of forwarded proposals.
  */
     @Test
-    void whatIsAnsweredIsHeldByNobodyThoughItMightStillBeRefused() {
-        var answer = answered();
+    void aCompletedProposalIsNotRetainedByItsRejectionCallback() {
+        var future = answered();
         var refused = consensus.proposal(0).refused();
         consensus.proposals.clear();
         eventually(
                 () -> {
                     System.gc();
-                    return answer.get() == null;
+                    return future.get() == null;
                 });
-        refused.accept(Refusal.NO_LEADER);
+        refused.accept(RaftRefusal.NO_LEADER);
         assertThat(consensus.proposed()).isZero();
     }
 
     private WeakReference<CompletableFuture<Outcome>> answered() {
-        var answer = replica.execute(put("a"));
+        var future = replica.execute(put("a"));
         apply(consensus.proposal(0).data());
         replica.endOfBatch();
-        assertThat(await(answer)).isInstanceOf(Outcome.Applied.class);
-        return new WeakReference<>(answer);
+        assertThat(await(future)).isInstanceOf(Outcome.Applied.class);
+        return new WeakReference<>(future);
     }
 
     @Test
     void aProposalRefusedForWantOfALeaderIsMadeAgain() {
-        var answer = replica.execute(put("a"));
+        var future = replica.execute(put("a"));
         eventually(() -> consensus.proposed() == 1); // by the timer or this thread
-        consensus.proposal(0).refused().accept(Refusal.NO_LEADER);
+        consensus.proposal(0).refused().accept(RaftRefusal.NO_LEADER);
         eventually(() -> consensus.proposed() == 2);
         assertThat(consensus.proposal(1).data()).isEqualTo(consensus.proposal(0).data());
-        consensus.proposal(1).refused().accept(Refusal.OVERLOADED);
-        assertThat(await(answer)).isEqualTo(new Outcome.NotApplied(Refusal.OVERLOADED));
+        consensus.proposal(1).refused().accept(RaftRefusal.OVERLOADED);
+        assertThat(await(future)).isEqualTo(new Outcome.NotApplied(RaftRefusal.OVERLOADED));
     }
 
     @Test
-    void tooMuchUnderWayIsRefusedAtOnce() {
+    void tooManyPendingProposalsAreRefusedAtOnce() {
         loseLeader();
         for (int i = 0; i < ReplicaSettings.MAX_PENDING; i++) {
             assertThat(replica.execute(put("k" + i))).isNotDone();
         }
         assertThat(replica.execute(put("one more")).join())
-                .isEqualTo(new Outcome.NotApplied(Refusal.OVERLOADED));
+                .isEqualTo(new Outcome.NotApplied(RaftRefusal.OVERLOADED));
     }
 
     @Test
-    void whatIsTooLargeOrNeverRightIsNotProposed() {
+    void anOversizedOrInvalidCommandIsNotProposed() {
         var large = Bytes.wrap(new byte[ReplicaSettings.MAX_COMMAND_BYTES]);
         var put = new Operation.Put(Bytes.utf8("a"), large, 0, false, false, false);
         assertThat(rejection(replica.execute(new Command.Write(put))))
@@ -180,14 +180,14 @@ class LocalReplicaTest {
 
     @Test
     void readersShareARoundAndLateOnesTakeTheNext() {
-        var first = replica.readPoint();
-        var second = replica.readPoint();
-        var third = replica.readPoint();
-        assertThat(consensus.readsAsked()).isEqualTo(1);
+        var first = replica.readIndex();
+        var second = replica.readIndex();
+        var third = replica.readIndex();
+        assertThat(consensus.readCount()).isEqualTo(1);
         consensus.read(0).confirmed(0);
         assertThat(await(first).confirmed()).isTrue();
         assertThat(second).isNotDone();
-        eventually(() -> consensus.readsAsked() == 2);
+        eventually(() -> consensus.readCount() == 2);
         consensus.read(1).confirmed(1);
         assertThat(second).isNotDone();
         applyOne();
@@ -198,10 +198,10 @@ class LocalReplicaTest {
     @Test
     void aSlowReadIndexCountsUntilTheRequestDeadline() {
         var timerRan = replica.awaitApplied(1);
-        time.pass(Duration.ofSeconds(1));
-        var read = replica.readPoint();
-        eventually(() -> consensus.readsAsked() == 1);
-        time.pass(TIMEOUT.minusSeconds(1));
+        time.advance(Duration.ofSeconds(1));
+        var read = replica.readIndex();
+        eventually(() -> consensus.readCount() == 1);
+        time.advance(TIMEOUT.minusSeconds(1));
         await(timerRan);
         consensus.read(0).confirmed(0);
         assertThat(await(read).confirmed()).isTrue();
@@ -209,26 +209,26 @@ class LocalReplicaTest {
 
     @Test
     void aReadWithoutAnAnswerFailsAtItsDeadline() {
-        var read = replica.readPoint();
+        var read = replica.readIndex();
         loseLeader();
-        time.pass(TIMEOUT);
+        time.advance(TIMEOUT);
         assertThat(await(read))
-                .isEqualTo(new Outcome.ReadPoint(Optional.of(Refusal.NO_LEADER), true));
+                .isEqualTo(new Outcome.ReadIndex(Optional.of(RaftRefusal.NO_LEADER), true));
     }
 
     @Test
     void aReadRefusedForWantOfALeaderWaitsForTheNext() {
-        var read = replica.readPoint();
+        var read = replica.readIndex();
         loseLeader();
-        consensus.read(0).refused(Refusal.NO_LEADER);
+        consensus.read(0).refused(RaftRefusal.NO_LEADER);
         findLeader();
-        eventually(() -> consensus.readsAsked() == 2);
+        eventually(() -> consensus.readCount() == 2);
         consensus.read(1).confirmed(0);
         assertThat(await(read).confirmed()).isTrue();
     }
 
     @Test
-    void aMembershipChangeIsAnsweredWithTheMembershipOrWhyItDidNotFit() {
+    void aMembershipChangeReturnsTheMembershipOrItsRejection() {
         var change = new MembershipChange.AddVoter(new MemberId(2), List.of("http://b:2380"));
         var after = Membership.EMPTY.after(change);
         var changed = replica.change(change);
@@ -241,12 +241,12 @@ class LocalReplicaTest {
         var refusal = Optional.of(ChangeRefusal.MEMBER_EXISTS);
         change(change, consensus.proposal(1).data(), refusal, after);
         assertThat(await(again))
-                .isEqualTo(new Outcome.Change.DidNotFit(ChangeRefusal.MEMBER_EXISTS));
+                .isEqualTo(new Outcome.Change.Rejected(ChangeRefusal.MEMBER_EXISTS));
         assertThat(replica.state().v2().index()).isEqualTo(1);
     }
 
     @Test
-    void aRestartGoesOnBehindWhatIsInTheFile() throws IOException {
+    void aRestartResumesFromTheStateFile() throws IOException {
         var change = new MembershipChange.AddVoter(SELF, List.of("http://a:2380"));
         change(change, Bytes.EMPTY, Optional.empty(), Membership.EMPTY.after(change));
         apply(encoded(new Command.PublishMember(SELF, "one", List.of("http://a:2379"))));
@@ -267,28 +267,28 @@ class LocalReplicaTest {
  * A restarted member replays entries that it proposed before the restart.
  */
     @Test
-    void anEntryOfAnEarlierLifeAnswersNobody() throws IOException {
+    void anEntryFromBeforeARestartCompletesNoProposal() throws IOException {
         var _ = replica.execute(put("a"));
         var earlier = consensus.proposal(0).data();
         replica.close();
-        time.pass(Duration.ofMillis(1));
+        time.advance(Duration.ofMillis(1));
         open();
-        var answer = replica.execute(put("b"));
+        var future = replica.execute(put("b"));
         apply(earlier);
         replica.endOfBatch();
         assertThat(replica.state().kv().revision()).isEqualTo(2);
-        assertThat(answer).isNotDone();
+        assertThat(future).isNotDone();
     }
 
     @Test
-    void anImageOfTheLeaderTakesThePlaceOfTheState() throws IOException {
+    void aSnapshotFromTheLeaderReplacesTheState() throws IOException {
         for (int i = 0; i < 100; i++) {
             apply(encoded(put("k" + i)));
         }
         replica.endOfBatch();
         try (var follower = replica("follower");
                 var image = replica.capture();
-                var writer = follower.receive(image.mark())) {
+                var writer = follower.receive(image.metadata())) {
             var view = follower.state().kv();
             var awaited = follower.awaitApplied(100);
             var piece = ByteBuffer.allocate(500);
@@ -307,7 +307,7 @@ class LocalReplicaTest {
     }
 
     @Test
-    void theStateBecomesDurableBesideTheApplyThread() {
+    void theStateIsSyncedOffTheApplyThread() {
         for (int i = 0; i < 10_000; i++) {
             apply(encoded(put("k" + i % 10)));
         }
@@ -316,17 +316,17 @@ class LocalReplicaTest {
     }
 
     @Test
-    void closingAnswersEverybody() {
+    void closingCompletesAllPendingRequests() {
         var proposed = replica.execute(put("a"));
         loseLeader();
         var waiting = replica.execute(put("b"));
-        var read = replica.readPoint();
+        var read = replica.readIndex();
         replica.close();
         assertThat(await(proposed)).isInstanceOf(Outcome.Unknown.class);
-        assertThat(await(waiting)).isEqualTo(new Outcome.NotApplied(Refusal.STOPPED));
-        assertThat(await(read).refusal()).contains(Refusal.STOPPED);
+        assertThat(await(waiting)).isEqualTo(new Outcome.NotApplied(RaftRefusal.STOPPED));
+        assertThat(await(read).refusal()).contains(RaftRefusal.STOPPED);
         assertThat(await(replica.execute(put("c"))))
-                .isEqualTo(new Outcome.NotApplied(Refusal.STOPPED));
+                .isEqualTo(new Outcome.NotApplied(RaftRefusal.STOPPED));
     }
 
     private LocalReplica replica(String name) throws IOException {
@@ -346,15 +346,15 @@ class LocalReplicaTest {
     }
 
     private void loseLeader() {
-        replica.roleChanged(new StateMachine.RoleChange(Role.FOLLOWER, 2, MemberId.NONE));
+        replica.roleChanged(new StateMachine.RoleChange(RaftRole.FOLLOWER, 2, MemberId.NONE));
     }
 
     private void findLeader() {
-        replica.roleChanged(new StateMachine.RoleChange(Role.FOLLOWER, 3, new MemberId(2)));
+        replica.roleChanged(new StateMachine.RoleChange(RaftRole.FOLLOWER, 3, new MemberId(2)));
     }
 
     private void apply(Bytes data) {
-        replica.apply(new Entry(++index, 1, EntryKind.COMMAND, data));
+        replica.apply(new RaftEntry(++index, 1, EntryKind.COMMAND, data));
     }
 
     private void applyOne() {
@@ -367,7 +367,7 @@ class LocalReplicaTest {
             Bytes context,
             Optional<ChangeRefusal> refusal,
             Membership after) {
-        var entry = new Entry(++index, 1, EntryKind.MEMBERSHIP, Bytes.EMPTY);
+        var entry = new RaftEntry(++index, 1, EntryKind.MEMBERSHIP, Bytes.EMPTY);
         replica.changeMembership(
                 entry, new StateMachine.AppliedChange(change, context, refusal), after);
         replica.endOfBatch();
@@ -382,13 +382,13 @@ class LocalReplicaTest {
                 new Operation.Put(Bytes.utf8(key), Bytes.utf8("v"), 0, false, false, false));
     }
 
-    private static Rejection rejection(CompletableFuture<Outcome> answer) {
-        return await(answer) instanceof Outcome.Applied(Result.Refused(var rejection), _, _)
+    private static Rejection rejection(CompletableFuture<Outcome> future) {
+        return await(future) instanceof Outcome.Applied(ApplyResult.Refused(var rejection), _, _)
                 ? rejection
                 : Rejection.NOT_LEADER;
     }
 
-    private static <T> T await(CompletableFuture<T> answer) {
-        return answer.orTimeout(20, TimeUnit.SECONDS).join();
+    private static <T> T await(CompletableFuture<T> future) {
+        return future.orTimeout(20, TimeUnit.SECONDS).join();
     }
 }

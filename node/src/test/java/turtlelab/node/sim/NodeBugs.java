@@ -6,12 +6,12 @@ import java.util.function.Function;
 import java.util.function.IntFunction;
 import turtlelab.node.consensus.StateMachine;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.engine.ApplyWork;
-import turtlelab.node.consensus.engine.Event;
+import turtlelab.node.consensus.engine.ApplyWorker;
+import turtlelab.node.consensus.engine.EngineEvent;
 import turtlelab.node.consensus.log.WalRules;
 import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.sim.state.SimulatedState;
-import turtlelab.node.sim.state.StateImage;
+import turtlelab.node.sim.state.RegisterSnapshot;
 
 /**
  * The rules, applier and state disk of the nodes: correct, or with one bug that the simulator must detect.
@@ -21,19 +21,19 @@ import turtlelab.node.sim.state.StateImage;
 public record NodeBugs(
         IntFunction<RaftRules> raft,
         WalRules wal,
-        Function<StateImage, SimulatedState.Platter> platter,
-        ApplyingFactory applying,
+        Function<RegisterSnapshot, SimulatedState.StateDisk> stateDisk,
+        ApplyStepFactory applying,
         boolean startsEmptied) {
     public static final NodeBugs NONE =
             new NodeBugs(
                     _ -> RaftRules.STRICT,
                     WalRules.STRICT,
-                    SimulatedState.Platter::new,
-                    (machine, start) -> new ApplyWork(machine, start)::run,
+                    SimulatedState.StateDisk::new,
+                    (machine, start) -> new ApplyWorker(machine, start)::run,
                     false);
 
     public NodeBugs raft(RaftRules rules) {
-        return new NodeBugs(_ -> rules, wal, platter, applying, startsEmptied);
+        return new NodeBugs(_ -> rules, wal, stateDisk, applying, startsEmptied);
     }
 
     /** On one node only. */
@@ -41,38 +41,38 @@ public record NodeBugs(
         return new NodeBugs(
                 node -> node == number ? rules : RaftRules.STRICT,
                 wal,
-                platter,
+                stateDisk,
                 applying,
                 startsEmptied);
     }
 
     public NodeBugs wal(WalRules rules) {
-        return new NodeBugs(raft, rules, platter, applying, startsEmptied);
+        return new NodeBugs(raft, rules, stateDisk, applying, startsEmptied);
     }
 
-    public NodeBugs platter(Function<StateImage, SimulatedState.Platter> other) {
+    public NodeBugs stateDisk(Function<RegisterSnapshot, SimulatedState.StateDisk> other) {
         return new NodeBugs(raft, wal, other, applying, startsEmptied);
     }
 
-    public NodeBugs applying(ApplyingFactory other) {
-        return new NodeBugs(raft, wal, platter, other, startsEmptied);
+    public NodeBugs applying(ApplyStepFactory other) {
+        return new NodeBugs(raft, wal, stateDisk, other, startsEmptied);
     }
 
     public NodeBugs startingEmptied() {
-        return new NodeBugs(raft, wal, platter, applying, true);
+        return new NodeBugs(raft, wal, stateDisk, applying, true);
     }
 
     /**
  * A stand-in for the apply thread.
  */
-    public interface Applying {
-        void run(List<ApplyWork.Task> tasks, Consumer<Event> done);
+    public interface ApplyStep {
+        void run(List<ApplyWorker.Task> tasks, Consumer<EngineEvent> done);
     }
 
     /**
  * Creates the applier of one run.
  */
-    public interface ApplyingFactory {
-        Applying of(StateMachine machine, AppliedState start);
+    public interface ApplyStepFactory {
+        ApplyStep of(StateMachine machine, AppliedState start);
     }
 }

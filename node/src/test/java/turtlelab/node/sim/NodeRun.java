@@ -8,42 +8,42 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Consensus.ReadAnswer;
-import turtlelab.node.consensus.Consensus.TransferAnswer;
+import turtlelab.node.consensus.Consensus.ReadCallback;
+import turtlelab.node.consensus.Consensus.TransferCallback;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.StateMachine.RoleChange;
-import turtlelab.node.consensus.engine.ApplyWork;
+import turtlelab.node.consensus.engine.ApplyWorker;
 import turtlelab.node.consensus.engine.EngineConfig;
 import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.consensus.engine.EnginePorts;
-import turtlelab.node.consensus.engine.Event;
-import turtlelab.node.consensus.engine.LogWork;
-import turtlelab.node.consensus.engine.Recovery;
-import turtlelab.node.consensus.engine.Replay;
-import turtlelab.node.consensus.engine.SnapshotWork;
-import turtlelab.node.consensus.engine.Transport;
+import turtlelab.node.consensus.engine.EngineEvent;
+import turtlelab.node.consensus.engine.LogWorker;
+import turtlelab.node.consensus.engine.RaftRecovery;
+import turtlelab.node.consensus.engine.LogReplay;
+import turtlelab.node.consensus.engine.SnapshotWorker;
+import turtlelab.node.consensus.engine.RaftTransport;
 import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.consensus.raft.RaftConfig;
-import turtlelab.node.sim.check.CoreChecks;
-import turtlelab.node.sim.check.Evidence.Fact;
-import turtlelab.node.sim.check.QuietTicks;
-import turtlelab.node.sim.check.Scheduler;
-import turtlelab.node.sim.check.Violation;
-import turtlelab.node.sim.check.Violation.Promise;
-import turtlelab.node.sim.check.WatchedLog;
-import turtlelab.node.sim.check.World;
+import turtlelab.node.sim.check.RaftInvariants;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
+import turtlelab.node.sim.check.IdleTickCheck;
+import turtlelab.node.sim.check.VirtualScheduler;
+import turtlelab.node.sim.check.InvariantViolation;
+import turtlelab.node.sim.check.InvariantViolation.Invariant;
+import turtlelab.node.sim.check.CheckedLogStore;
+import turtlelab.node.sim.check.SimulationWorld;
 import turtlelab.node.sim.disk.SimulatedDisk;
 import turtlelab.node.sim.state.SimulatedState;
 
 /** One run of a node, from its start to its end: the real engine over simulated threads. */
-final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport {
+final class NodeRun implements SimulatedState.Listener, FatalHandler, RaftTransport {
     private static final int SEGMENT = 2 << 10;
 
     /**
@@ -51,81 +51,81 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
  */
     private static final int NEWEST = 80;
 
-    private static final long TICK = 10 * Scheduler.MILLI;
+    private static final long TICK = 10 * VirtualScheduler.MILLI;
 
     private final Context context;
     private final SimulatedNode node;
-    private final World world;
-    private final WatchedLog.Memory memory;
+    private final SimulationWorld world;
+    private final CheckedLogStore.LogModel logModel;
     private final LogStore store;
-    private final Body.Life life;
+    private final NodeBackend.Instance instance;
     private final EngineLoop engine;
-    private final Worker<LogWork.Task> log;
-    private final Worker<ApplyWork.Task> apply;
-    private final NodeBugs.Applying applying;
+    private final SimulatedWorker<LogWorker.Task> log;
+    private final SimulatedWorker<ApplyWorker.Task> apply;
+    private final NodeBugs.ApplyStep applyStep;
     private final long tick;
-    private final QuietTicks quiet = new QuietTicks();
+    private final IdleTickCheck quiet = new IdleTickCheck();
     private final List<Waiting> waiting = new ArrayList<>();
-    private List<LogWork.Task> interrupted = List.of();
+    private List<LogWorker.Task> interrupted = List.of();
     private long commitWhenElected;
-    private RoleChange role = new RoleChange(Role.FOLLOWER, 0, MemberId.NONE);
+    private RoleChange role = new RoleChange(RaftRole.FOLLOWER, 0, MemberId.NONE);
 
     /** What a run gets from its node. */
     record Context(
             SimulatedNode node,
-            Cluster cluster,
-            World world,
-            SplittableRandom chance,
+            SimulatedCluster cluster,
+            SimulationWorld world,
+            SplittableRandom random,
             NodeBugs bugs) {}
 
-    private record Waiting(long index, LongConsumer look) {}
+    private record Waiting(long index, LongConsumer callback) {}
 
-    NodeRun(Context context, SimulatedDisk disk, WatchedLog.Memory memory, Body body)
+    NodeRun(Context context, SimulatedDisk disk, CheckedLogStore.LogModel logModel, NodeBackend nodeBackend)
             throws IOException {
         this.context = context;
         this.node = context.node();
         this.world = context.world();
-        this.memory = memory;
+        this.logModel = logModel;
         var wal = openWal(disk, context.bugs());
-        world.evidence().count(Fact.TORN_TAILS, wal.cutTornTail() ? 1 : 0);
-        store = new WatchedLog(wal, memory);
-        var chance = context.chance();
-        life = body.begin(birth(chance.split()));
-        var state = life.machine();
+        world.coverage().count(Fact.TORN_TAILS, wal.truncatedTornTail() ? 1 : 0);
+        store = new CheckedLogStore(wal, logModel);
+        var random = context.random();
+        instance = nodeBackend.begin(startContext(random.split()));
+        var state = instance.machine();
         // clocks drift by up to five per cent
-        tick = TICK + chance.nextLong(-TICK / 20, TICK / 20);
-        log = new Worker<>(this::later, this::diskTime, this::runLog);
-        applying = context.bugs().applying().of(state, state.recovered());
+        tick = TICK + random.nextLong(-TICK / 20, TICK / 20);
+        log = new SimulatedWorker<>(this::later, this::diskTime, this::runLog);
+        applyStep = context.bugs().applying().of(state, state.recovered());
         apply =
-                new Worker<>(
+                new SimulatedWorker<>(
                         this::later,
                         this::applyTime,
-                        tasks -> unlessEnded(() -> applying.run(tasks, this::handle)));
+                        tasks -> unlessCrashed(() -> applyStep.run(tasks, this::handle)));
         var config = config();
-        var snapshotting = new SnapshotWork(state, config.chunkBytes());
+        var snapshotting = new SnapshotWorker(state, config.chunkBytes());
         var snapshots =
-                new Worker<SnapshotWork.Task>(
+                new SimulatedWorker<SnapshotWorker.Task>(
                         this::later,
                         this::workTime,
-                        tasks -> unlessEnded(() -> snapshotting.run(tasks, this::handle)));
+                        tasks -> unlessCrashed(() -> snapshotting.run(tasks, this::handle)));
         var ports = ports(snapshots);
-        var recovered = Replay.into(state.recovered(), store, applying::run);
-        engine = newEngine(config, ports, chance.split(), recovered);
-        life.connect(new Inlet(event -> later(workTime(), () -> handle(event)), engine::status));
+        var recovered = LogReplay.into(state.recovered(), store, applyStep::run);
+        engine = newEngine(config, ports, random.split(), recovered);
+        instance.connect(new DeferredConsensus(event -> later(workTime(), () -> handle(event)), engine::status));
     }
 
-    private EnginePorts ports(Worker<SnapshotWork.Task> snapshots) {
+    private EnginePorts ports(SimulatedWorker<SnapshotWorker.Task> snapshots) {
         var toLog = quiet.watching(log::add);
         var toState = quiet.watching(apply::add);
-        return new EnginePorts(this, toLog, toState, snapshots::add, life.machine(), this);
+        return new EnginePorts(this, toLog, toState, snapshots::add, instance.machine(), this);
     }
 
-    private Body.Birth birth(SplittableRandom chance) {
-        return new Body.Birth(
+    private NodeBackend.StartContext startContext(SplittableRandom random) {
+        return new NodeBackend.StartContext(
                 node.id(),
                 world,
-                chance,
-                (nanos, action) -> later(nanos, () -> unlessEnded(action)),
+                random,
+                (nanos, action) -> later(nanos, () -> unlessCrashed(action)),
                 this,
                 this::term,
                 this);
@@ -136,12 +136,12 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     }
 
     private EngineLoop newEngine(
-            EngineConfig config, EnginePorts ports, SplittableRandom chance, AppliedState recovered)
+            EngineConfig config, EnginePorts ports, SplittableRandom random, AppliedState recovered)
             throws IOException {
-        var start = Recovery.start(store, recovered);
+        var start = RaftRecovery.start(store, recovered);
         var last = start.start().index() + start.entries().size();
-        world.evidence().count(Fact.ENTRIES_REPLAYED, last - life.applied());
-        return new EngineLoop(config, ports, chance, start);
+        world.coverage().count(Fact.ENTRIES_REPLAYED, last - instance.applied());
+        return new EngineLoop(config, ports, random, start);
     }
 
     private EngineConfig config() {
@@ -150,7 +150,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
         var raft = new RaftConfig(node.id(), 20, 2, true, true, limits);
         return EngineConfig.defaults(raft)
                 .withRules(bugs.raft().apply(node.number()))
-                .withSnapshots(context.cluster().pieceBytes(), limits.retainedEntries());
+                .withSnapshots(context.cluster().chunkBytes(), limits.retainedEntries());
     }
 
     void begin() {
@@ -159,45 +159,45 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     }
 
     private void tick() {
-        life.tick();
-        quiet.check(engine, () -> handle(Event.TICK));
-        CoreChecks.check(engine, world.ledger());
+        instance.tick();
+        quiet.check(engine, () -> handle(EngineEvent.TICK));
+        RaftInvariants.check(engine, world.model());
         node.later(tick, NodeRun::tick);
     }
 
-    void receive(Message message) {
-        handle(new Event.Arrived(message));
-        if (leads() && message instanceof Message.AppendAccepted) {
-            CoreChecks.checkCommit(engine, commitWhenElected);
+    void receive(RaftMessage message) {
+        handle(new EngineEvent.Arrived(message));
+        if (isLeader() && message instanceof RaftMessage.AppendAccepted) {
+            RaftInvariants.checkCommit(engine, commitWhenElected);
         }
     }
 
-    void propose(Bytes command, Consumer<Refusal> refused) {
-        handle(new Event.Propose(command, refused));
+    void propose(Bytes command, Consumer<RaftRefusal> refused) {
+        handle(new EngineEvent.Propose(command, refused));
     }
 
     void propose(MembershipChange change, Bytes changeContext) {
-        handle(new Event.ProposeChange(change, changeContext, 0, _ -> {}));
+        handle(new EngineEvent.ProposeChange(change, changeContext, 0, _ -> {}));
     }
 
-    void readPoint(ReadAnswer answer) {
-        handle(new Event.AskRead(answer));
+    void readIndex(ReadCallback callback) {
+        handle(new EngineEvent.ReadIndex(callback));
     }
 
     void transfer(MemberId to) {
-        handle(new Event.AskTransfer(to, new CountedTransfer()));
+        handle(new EngineEvent.TransferLeader(to, new CountedTransfer()));
     }
 
-    void whenApplied(long index, LongConsumer look) {
-        if (life.applied() >= index) {
-            look.accept(life.applied());
+    void whenApplied(long index, LongConsumer callback) {
+        if (instance.applied() >= index) {
+            callback.accept(instance.applied());
         } else {
-            waiting.add(new Waiting(index, look));
+            waiting.add(new Waiting(index, callback));
         }
     }
 
-    boolean leads() {
-        return role.role() == Role.LEADER;
+    boolean isLeader() {
+        return role.role() == RaftRole.LEADER;
     }
 
     long term() {
@@ -205,7 +205,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     }
 
     long applied() {
-        return life.applied();
+        return instance.applied();
     }
 
     String describe() {
@@ -222,42 +222,42 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
                         status.progress());
     }
 
-    Body.Life life() {
-        return life;
+    NodeBackend.Instance instance() {
+        return instance;
     }
 
     /**
  * Rejects waiting requests, finishes accepted work, and closes.
- * @param patient whether to wait for the apply thread
+ * @param awaitApply whether to wait for the apply thread
  */
-    void stop(boolean patient) throws IOException {
+    void stop(boolean awaitApply) throws IOException {
         engine.stop();
-        new LogWork(store).run(log.dismiss(), _ -> {});
-        if (patient) {
-            applying.run(apply.dismiss(), _ -> {});
+        new LogWorker(store).run(log.shutdownNow(), _ -> {});
+        if (awaitApply) {
+            applyStep.run(apply.shutdownNow(), _ -> {});
         }
         store.append(engine.raft().hardState(), List.of());
         store.sync();
-        life.machine().stopped(patient);
-        life.close();
+        instance.machine().stopped(awaitApply);
+        instance.close();
         store.close();
     }
 
     /**
  * Interrupts the log thread's work at a random step, like a power loss.
  */
-    void leaveHalfDone(SimulatedDisk disk, SplittableRandom how) {
-        var steps = new int[] {how.nextInt(4)};
+    void leaveHalfDone(SimulatedDisk disk, SplittableRandom random) {
+        var steps = new int[] {random.nextInt(4)};
         disk.setFaults(
                 _ -> {
                     if (steps[0]-- == 0) {
-                        throw new PowerCut();
+                        throw new PowerLossException();
                     }
                 });
         try {
-            var tasks = interrupted.isEmpty() ? log.underWay() : interrupted;
-            new LogWork(store).run(tasks, _ -> {});
-        } catch (PowerCut | IOException _) {
+            var tasks = interrupted.isEmpty() ? log.inProgress() : interrupted;
+            new LogWorker(store).run(tasks, _ -> {});
+        } catch (PowerLossException | IOException _) {
             // the process is gone, so the result is irrelevant
         }
     }
@@ -265,33 +265,33 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     /**
  * Thrown to abort this run at the moment of a power loss.
  */
-    private static final class PowerCut extends RuntimeException {
+    private static final class PowerLossException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 
-    private void handle(Event event) {
+    private void handle(EngineEvent event) {
         try {
             engine.handle(event);
             engine.flush();
         } catch (IllegalStateException | IllegalArgumentException e) {
-            throw new Violation(Promise.NODE_STOPPED, "n%d: %s", node.number(), e);
+            throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", node.number(), e);
         }
     }
 
     /**
  * A state operation may crash the process or hit a disk failure.
  */
-    private void unlessEnded(Runnable action) {
+    private void unlessCrashed(Runnable action) {
         try {
             action.run();
-        } catch (Violation e) {
+        } catch (InvariantViolation e) {
             throw e;
         } catch (RuntimeException e) {
-            if (!node.endedInState()) {
-                throw new Violation(Promise.NODE_STOPPED, "n%d: %s", node.number(), e);
+            if (!node.crashedInState()) {
+                throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", node.number(), e);
             }
         }
-        node.lookAfterState();
+        node.handleStateCrash();
     }
 
     private void later(long nanos, Runnable action) {
@@ -304,22 +304,22 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
                 });
     }
 
-    private void runLog(List<LogWork.Task> tasks) {
+    private void runLog(List<LogWorker.Task> tasks) {
         if (node.powerGoesInThisWrite()) {
             interrupted = tasks;
             node.losePowerNow();
             return;
         }
         try {
-            new LogWork(store).run(tasks, this::handle);
+            new LogWorker(store).run(tasks, this::handle);
         } catch (IOException _) {
             node.diskFailed();
         }
     }
 
     private long diskTime() {
-        var chance = context.chance();
-        return (chance.nextLong(2 * Scheduler.MILLI) + 1) * node.diskSlowness();
+        var random = context.random();
+        return (random.nextLong(2 * VirtualScheduler.MILLI) + 1) * node.diskSlowness();
     }
 
     private long applyTime() {
@@ -327,16 +327,16 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     }
 
     private long workTime() {
-        return context.chance().nextLong(Scheduler.MILLI) + 1;
+        return context.random().nextLong(VirtualScheduler.MILLI) + 1;
     }
 
     @Override
-    public void send(MemberId to, Message message) {
+    public void send(MemberId to, RaftMessage message) {
         quiet.acted();
-        CoreChecks.check(engine, message, world.ledger());
+        RaftInvariants.check(engine, message, world.model());
         // such a response acknowledges data in the state file, not in the log
-        if (!(message instanceof Message.SnapshotAnswer)) {
-            memory.speaks(message);
+        if (!(message instanceof RaftMessage.SnapshotResponse)) {
+            logModel.checkSent(message);
         }
         context.cluster().network().send(to, message);
     }
@@ -353,7 +353,7 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     public void applied(long index) {
         for (int i = 0; i < waiting.size(); ) {
             if (waiting.get(i).index() <= index) {
-                waiting.remove(i).look().accept(index);
+                waiting.remove(i).callback().accept(index);
             } else {
                 i++;
             }
@@ -363,24 +363,24 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     @Override
     public void roleChanged(RoleChange change) {
         world.trace().event("n%d is %s in term %d", node.number(), change.role(), change.term());
-        var won = change.role() == Role.LEADER && !(leads() && role.term() == change.term());
+        var won = change.role() == RaftRole.LEADER && !(isLeader() && role.term() == change.term());
         role = change;
         quiet.acted();
-        if (change.role() == Role.PRE_CANDIDATE || change.role() == Role.CANDIDATE) {
-            CoreChecks.checkCampaign(engine);
+        if (change.role() == RaftRole.PRE_CANDIDATE || change.role() == RaftRole.CANDIDATE) {
+            RaftInvariants.checkCampaign(engine);
         }
         if (won) {
             commitWhenElected = engine.status().commitIndex();
-            world.ledger().leads(node.id(), change.term(), memory.terms());
+            world.model().elected(node.id(), change.term(), logModel.terms());
         }
     }
 
     @Override
     public void failed(String what, Throwable cause) {
-        if (node.endedInState()) {
+        if (node.crashedInState()) {
             return;
         }
-        throw new Violation(Promise.NODE_STOPPED, "n%d: %s: %s", node.number(), what, cause);
+        throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s: %s", node.number(), what, cause);
     }
 
     @Override
@@ -391,13 +391,13 @@ final class NodeRun implements SimulatedState.Listener, FatalHandler, Transport 
     /**
  * Counts successful leadership transfers.
  */
-    private final class CountedTransfer implements TransferAnswer {
+    private final class CountedTransfer implements TransferCallback {
         @Override
         public void transferred() {
-            world.evidence().count(Fact.TRANSFERS_DONE);
+            world.coverage().count(Fact.TRANSFERS_DONE);
         }
 
         @Override
-        public void refused(Refusal refusal) {}
+        public void refused(RaftRefusal refusal) {}
     }
 }

@@ -4,58 +4,58 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.sim.check.Evidence;
-import turtlelab.node.sim.check.Evidence.Fact;
-import turtlelab.node.sim.check.Scheduler;
-import turtlelab.node.sim.check.Trace;
-import turtlelab.node.sim.check.World;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.sim.check.FaultCoverage;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
+import turtlelab.node.sim.check.VirtualScheduler;
+import turtlelab.node.sim.check.SimulationTrace;
+import turtlelab.node.sim.check.SimulationWorld;
 
 /**
  * A network that delays, duplicates, reorders and drops messages. Nodes are identified by small numbers, which are also their member ids.
  */
 final class SimulatedNetwork {
-    static final int MOST_NODES = 32;
+    static final int MAX_NODES = 32;
 
-    private final Scheduler scheduler;
-    private final SplittableRandom chance;
-    private final Trace trace;
-    private final Evidence evidence;
-    private final Consumer<Message> delivery;
-    private final boolean[][] cut = new boolean[MOST_NODES][MOST_NODES];
-    private final long[][] cloggedUntil = new long[MOST_NODES][MOST_NODES];
-    private final long[][] newestArrival = new long[MOST_NODES][MOST_NODES];
-    private Weather weather = Weather.FAIR;
+    private final VirtualScheduler scheduler;
+    private final SplittableRandom random;
+    private final SimulationTrace trace;
+    private final FaultCoverage faultCoverage;
+    private final Consumer<RaftMessage> delivery;
+    private final boolean[][] cut = new boolean[MAX_NODES][MAX_NODES];
+    private final long[][] cloggedUntil = new long[MAX_NODES][MAX_NODES];
+    private final long[][] newestArrival = new long[MAX_NODES][MAX_NODES];
+    private LinkQuality quality = LinkQuality.HEALTHY;
     private long fixedDelay;
 
-    SimulatedNetwork(World world, SplittableRandom chance, Consumer<Message> delivery) {
+    SimulatedNetwork(SimulationWorld world, SplittableRandom random, Consumer<RaftMessage> delivery) {
         this.scheduler = world.scheduler();
         this.trace = world.trace();
-        this.evidence = world.evidence();
-        this.chance = chance;
+        this.faultCoverage = world.coverage();
+        this.random = random;
         this.delivery = delivery;
     }
 
-    void send(MemberId to, Message message) {
-        if (message instanceof Message.PreVoteAnswer answer && !answer.granted()) {
-            evidence.count(Fact.PREVOTES_REFUSED);
+    void send(MemberId to, RaftMessage message) {
+        if (message instanceof RaftMessage.PreVoteResponse answer && !answer.granted()) {
+            faultCoverage.count(Fact.PREVOTES_REFUSED);
         }
-        if (to.value() <= 0 || to.value() >= MOST_NODES || chance.nextInt(100) < weather.loss) {
-            evidence.count(Fact.MESSAGES_LOST);
+        if (to.value() <= 0 || to.value() >= MAX_NODES || random.nextInt(100) < quality.loss) {
+            faultCoverage.count(Fact.MESSAGES_LOST);
             return;
         }
-        carry(message);
-        if (weather.doubled > 0 && chance.nextInt(100) < weather.doubled) {
-            evidence.count(Fact.MESSAGES_DOUBLED);
-            carry(message);
+        transmit(message);
+        if (quality.duplicated > 0 && random.nextInt(100) < quality.duplicated) {
+            faultCoverage.count(Fact.MESSAGES_DOUBLED);
+            transmit(message);
         }
     }
 
-    void setWeather(Weather weather) {
-        this.weather = weather;
+    void setQuality(LinkQuality quality) {
+        this.quality = quality;
         trace.event(
                 "network: %d %% lost, %d %% doubled, delays times %d",
-                weather.loss, weather.doubled, weather.slowness);
+                quality.loss, quality.duplicated, quality.slowness);
     }
 
     /** Replaces the random delays. */
@@ -71,12 +71,12 @@ final class SimulatedNetwork {
     /** Messages wait until the link opens, then arrive together. */
     void clog(int from, int to, long nanos) {
         cloggedUntil[from][to] = scheduler.nanos() + nanos;
-        evidence.count(Fact.CLOGS);
+        faultCoverage.count(Fact.CLOGS);
         trace.event("link %d -> %d is clogged", from, to);
     }
 
     void heal() {
-        for (int from = 0; from < MOST_NODES; from++) {
+        for (int from = 0; from < MAX_NODES; from++) {
             Arrays.fill(cut[from], false);
             Arrays.fill(cloggedUntil[from], 0);
         }
@@ -87,13 +87,13 @@ final class SimulatedNetwork {
         return cut[from][to];
     }
 
-    private void carry(Message message) {
+    private void transmit(RaftMessage message) {
         var from = (int) message.from().value();
         var to = (int) message.to().value();
         var clog = Math.max(0, cloggedUntil[from][to] - scheduler.nanos());
         var arrival = scheduler.nanos() + clog + delay();
         if (arrival < newestArrival[from][to]) {
-            evidence.count(Fact.MESSAGES_OVERTAKEN);
+            faultCoverage.count(Fact.MESSAGES_OVERTAKEN);
         }
         newestArrival[from][to] = Math.max(arrival, newestArrival[from][to]);
         scheduler.after(arrival - scheduler.nanos(), () -> arrive(from, to, message));
@@ -102,9 +102,9 @@ final class SimulatedNetwork {
     /**
  * A message is dropped if the link is cut on arrival, even if it was sent earlier.
  */
-    private void arrive(int from, int to, Message message) {
+    private void arrive(int from, int to, RaftMessage message) {
         if (cut[from][to]) {
-            evidence.count(Fact.MESSAGES_LOST);
+            faultCoverage.count(Fact.MESSAGES_LOST);
         } else {
             trace.arrives(message);
             delivery.accept(message);
@@ -115,18 +115,18 @@ final class SimulatedNetwork {
         if (fixedDelay > 0) {
             return fixedDelay;
         }
-        var kind = chance.nextInt(1000);
-        var most = kind < 850 ? 4 : kind < 985 ? 50 : kind < 999 ? 400 : weather.slowest;
-        return chance.nextLong(most * Scheduler.MILLI * weather.slowness) + 1;
+        var kind = random.nextInt(1000);
+        var most = kind < 850 ? 4 : kind < 985 ? 50 : kind < 999 ? 400 : quality.slowest;
+        return random.nextLong(most * VirtualScheduler.MILLI * quality.slowness) + 1;
     }
 
     /**
  * The quality of all links.
  * @param loss per cent
- * @param doubled per cent
+ * @param duplicated per cent
  * @param slowest milliseconds that one in a thousand messages may take
  */
-    record Weather(int loss, int doubled, int slowness, int slowest) {
-        static final Weather FAIR = new Weather(0, 0, 1, 400);
+    record LinkQuality(int loss, int duplicated, int slowness, int slowest) {
+        static final LinkQuality HEALTHY = new LinkQuality(0, 0, 1, 400);
     }
 }

@@ -8,45 +8,45 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Consensus.ReadAnswer;
+import turtlelab.node.consensus.Consensus.ReadCallback;
 import turtlelab.node.consensus.Membership;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.engine.Bootstrap;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.engine.RaftBootstrap;
 import turtlelab.node.consensus.log.WalCorruptedException;
-import turtlelab.node.sim.check.Evidence.Fact;
-import turtlelab.node.sim.check.Scheduler;
-import turtlelab.node.sim.check.Violation;
-import turtlelab.node.sim.check.Violation.Promise;
-import turtlelab.node.sim.check.WatchedLog;
-import turtlelab.node.sim.check.World;
-import turtlelab.node.sim.disk.DiskFaults;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
+import turtlelab.node.sim.check.VirtualScheduler;
+import turtlelab.node.sim.check.InvariantViolation;
+import turtlelab.node.sim.check.InvariantViolation.Invariant;
+import turtlelab.node.sim.check.CheckedLogStore;
+import turtlelab.node.sim.check.SimulationWorld;
+import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedDisk;
-import turtlelab.node.sim.state.StateImage;
+import turtlelab.node.sim.state.RegisterSnapshot;
 
 /** A machine with a disk, on which the node runs, stops, pauses and starts again. */
 public final class SimulatedNode {
     private final int number;
-    private final Cluster cluster;
-    private final World world;
-    private final SplittableRandom chance;
+    private final SimulatedCluster cluster;
+    private final SimulationWorld world;
+    private final SplittableRandom random;
     private final NodeBugs bugs;
     private final SimulatedDisk disk = new SimulatedDisk();
-    private final WatchedLog.Memory memory;
-    private final Pause pause = new Pause();
-    private final Body body;
+    private final CheckedLogStore.LogModel logModel;
+    private final SimulatedPause pause = new SimulatedPause();
+    private final NodeBackend backend;
     private @Nullable NodeRun run;
     private int runs;
     private int diskSlowness = 1;
     private int stateSlowness;
     private boolean powerGoes;
     private @Nullable Runnable fault;
-    private Fate fate = Fate.ALIVE;
+    private Lifecycle lifecycle = Lifecycle.ALIVE;
 
     /** Whether a node may start again. */
-    private enum Fate {
+    private enum Lifecycle {
         ALIVE,
         DISK_LOST,
         REMOVED
@@ -54,19 +54,19 @@ public final class SimulatedNode {
 
     SimulatedNode(
             int number,
-            Cluster cluster,
-            World world,
-            Body body,
-            SplittableRandom chance,
+            SimulatedCluster cluster,
+            SimulationWorld world,
+            NodeBackend backend,
+            SplittableRandom random,
             NodeBugs bugs) {
         this.number = number;
         this.cluster = cluster;
         this.world = world;
-        this.chance = chance;
+        this.random = random;
         this.bugs = bugs;
         this.stateSlowness = cluster.stateSlowness();
-        this.memory = new WatchedLog.Memory(id(), world.ledger(), world.evidence());
-        this.body = body;
+        this.logModel = new CheckedLogStore.LogModel(id(), world.model(), world.coverage());
+        this.backend = backend;
     }
 
     public int number() {
@@ -74,7 +74,7 @@ public final class SimulatedNode {
     }
 
     MemberId id() {
-        return StateImage.id(number);
+        return RegisterSnapshot.id(number);
     }
 
     /**
@@ -89,11 +89,11 @@ public final class SimulatedNode {
     }
 
     boolean lost() {
-        return fate == Fate.DISK_LOST;
+        return lifecycle == Lifecycle.DISK_LOST;
     }
 
-    public boolean leads() {
-        return run != null && run.leads();
+    public boolean isLeader() {
+        return run != null && run.isLeader();
     }
 
     public long term() {
@@ -107,46 +107,46 @@ public final class SimulatedNode {
     /**
  * Whether the membership is on disk, and so survives a crash.
  */
-    boolean remembers(Membership membership) {
-        return run != null && body.remembered().equals(membership);
+    boolean hasPersisted(Membership membership) {
+        return run != null && backend.remembered().equals(membership);
     }
 
     /**
  * Writes the log of an initial member.
  */
-    void bootstrap(Collection<Peer> founders) {
-        var entries = Bootstrap.entries(founders);
+    void bootstrap(Collection<Peer> initialMembers) {
+        var entries = RaftBootstrap.entries(initialMembers);
         try (var wal = NodeRun.openWal(disk, bugs)) {
-            var log = new WatchedLog(wal, memory);
-            if (body.founds(world.ledger().founded(id(), entries, founders))) {
-                log.restart(entries.getLast().position(), Bootstrap.hardState(entries));
+            var log = new CheckedLogStore(wal, logModel);
+            if (backend.bootstrap(world.model().bootstrapped(id(), entries, initialMembers))) {
+                log.restart(entries.getLast().position(), RaftBootstrap.hardState(entries));
             } else {
-                Bootstrap.write(log, entries);
+                RaftBootstrap.write(log, entries);
             }
         } catch (IOException e) {
-            throw new Violation(Promise.NODE_STOPPED, "bootstrap: %s", e);
+            throw new InvariantViolation(Invariant.NODE_STOPPED, "bootstrap: %s", e);
         }
     }
 
     void start() {
         runs++;
-        var context = new NodeRun.Context(this, cluster, world, chance.split(), bugs);
+        var context = new NodeRun.Context(this, cluster, world, random.split(), bugs);
         try {
-            run = new NodeRun(context, disk, memory, body);
+            run = new NodeRun(context, disk, logModel, backend);
             world.trace().event("n%d starts", number);
             run.begin();
         } catch (WalCorruptedException e) {
             world.trace().event("n%d refuses to start", number);
             refusedToStart(e);
-        } catch (Violation e) {
+        } catch (InvariantViolation e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            throw new Violation(Promise.NODE_STOPPED, "n%d: %s", number, e);
+            throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", number, e);
         }
     }
 
     void startIfDown() {
-        if (run == null && fate == Fate.ALIVE) {
+        if (run == null && lifecycle == Lifecycle.ALIVE) {
             start();
         }
     }
@@ -157,74 +157,74 @@ public final class SimulatedNode {
             return;
         }
         world.trace().event(power ? "n%d loses power" : "n%d is killed", number);
-        world.evidence().count(power ? Fact.POWER_LOSSES : Fact.KILLS);
+        world.coverage().count(power ? Fact.POWER_LOSSES : Fact.KILLS);
         var ended = run;
         end();
         ended.leaveHalfDone(disk, how);
-        disk.setFaults(DiskFaults.NONE);
+        disk.setFaults(DiskFaultHook.NONE);
         if (power) {
             disk.losePower(how);
-            body.lostPower(how);
+            backend.lostPower(how);
         } else {
             disk.kill();
-            body.killed();
+            backend.killed();
         }
     }
 
     /**
  * Stops the node gracefully.
  */
-    void stop(boolean patient) {
+    void stop(boolean awaitApply) {
         var stopping = run;
         if (stopping == null) {
             return;
         }
         world.trace().event("n%d is stopped", number);
-        world.evidence().count(Fact.ORDERLY_STOPS);
+        world.coverage().count(Fact.ORDERLY_STOPS);
         end();
         try {
-            stopping.stop(patient);
-        } catch (Violation e) {
+            stopping.stop(awaitApply);
+        } catch (InvariantViolation e) {
             throw e;
         } catch (IOException _) {
-            world.evidence().count(Fact.FAILED_SYNCS);
+            world.coverage().count(Fact.FAILED_SYNCS);
         } catch (RuntimeException e) {
-            if (!body.diskFailed()) {
-                throw new Violation(Promise.NODE_STOPPED, "n%d: %s", number, e);
+            if (!backend.diskFailed()) {
+                throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", number, e);
             }
         }
         disk.kill();
-        body.killed();
+        backend.killed();
     }
 
     /**
  * Schedules a fault in the state file.
  */
-    void strikeFile() {
+    void injectFileFault() {
         if (run != null) {
-            body.strikeFile(chance);
+            backend.injectFileFault(random);
         }
     }
 
     /**
  * Handles a crash that happened during a state operation.
  */
-    void lookAfterState() {
-        if (body.ended()) {
-            endedInState();
+    void handleStateCrash() {
+        if (backend.crashed()) {
+            crashedInState();
         }
     }
 
     /**
  * Whether a fault in the state file explains the exit; if so, handles it.
  */
-    boolean endedInState() {
-        if (!body.diskFailed()) {
+    boolean crashedInState() {
+        if (!backend.diskFailed()) {
             return false;
         }
         if (run != null) {
-            world.evidence().count(Fact.ENDS_IN_THE_STATES_FILE);
-            crash(chance.nextBoolean(), chance);
+            world.coverage().count(Fact.ENDS_IN_THE_STATES_FILE);
+            crash(random.nextBoolean(), random);
             restartSoon();
         }
         return true;
@@ -247,48 +247,48 @@ public final class SimulatedNode {
         if (how.nextBoolean()) {
             disk.wipe();
             if (bugs.startsEmptied()) {
-                body.wiped();
+                backend.wiped();
                 start();
                 return false;
             }
-            fate = Fate.DISK_LOST;
+            lifecycle = Lifecycle.DISK_LOST;
             world.trace().event("n%d loses its disk and must not start with an empty one", number);
             return true;
         }
-        disk.rot(".wal", how);
+        disk.flipBit(".wal", how);
         world.trace().event("n%d has a flipped bit in its log", number);
-        fate = Fate.DISK_LOST;
+        lifecycle = Lifecycle.DISK_LOST;
         start();
         if (run != null) {
-            fate = Fate.ALIVE;
+            lifecycle = Lifecycle.ALIVE;
         }
         return run == null;
     }
 
     private void refusedToStart(WalCorruptedException refusal) {
         end();
-        if (fate != Fate.DISK_LOST) {
-            throw new Violation(Promise.NODE_STOPPED, "n%d: %s", number, refusal.getMessage());
+        if (lifecycle != Lifecycle.DISK_LOST) {
+            throw new InvariantViolation(Invariant.NODE_STOPPED, "n%d: %s", number, refusal.getMessage());
         }
-        world.evidence().count(Fact.ROTTEN_LOGS_REFUSED);
+        world.coverage().count(Fact.ROTTEN_LOGS_REFUSED);
     }
 
     /** The node learnt that it was removed. */
     void removed() {
-        if (world.ledger().membership().contains(id())) {
-            throw new Violation(Promise.MEMBERSHIP, "n%d stops as if it were removed", number);
+        if (world.model().membership().contains(id())) {
+            throw new InvariantViolation(Invariant.MEMBERSHIP, "n%d stops as if it were removed", number);
         }
-        world.evidence().count(Fact.NODES_REMOVED);
+        world.coverage().count(Fact.NODES_REMOVED);
         world.trace().event("n%d was removed and stops", number);
-        fate = Fate.REMOVED;
+        lifecycle = Lifecycle.REMOVED;
         end();
         disk.kill();
     }
 
     /** A sync failed: the process ends at once, and sometimes it was the whole machine. */
     void diskFailed() {
-        world.evidence().count(Fact.FAILED_SYNCS);
-        crash(chance.nextBoolean(), chance);
+        world.coverage().count(Fact.FAILED_SYNCS);
+        crash(random.nextBoolean(), random);
         restartSoon();
     }
 
@@ -299,7 +299,7 @@ public final class SimulatedNode {
     }
 
     void resume() {
-        if (pause.isOn()) {
+        if (pause.isPaused()) {
             world.trace().event("n%d goes on", number);
             pause.end();
         }
@@ -336,19 +336,19 @@ public final class SimulatedNode {
     }
 
     void losePowerNow() {
-        crash(true, chance);
+        crash(true, random);
         restartSoon();
     }
 
     private void restartSoon() {
-        world.scheduler().after(chance.nextLong(2000 * Scheduler.MILLI), this::startIfDown);
+        world.scheduler().after(random.nextLong(2000 * VirtualScheduler.MILLI), this::startIfDown);
     }
 
     /**
  * Runs an action on the backend, unless the node is down.
  */
-    public void live(Consumer<Body.Life> action) {
-        later(0, live -> action.accept(live.life()));
+    public void withBackend(Consumer<NodeBackend.Instance> action) {
+        later(0, withBackend -> action.accept(withBackend.instance()));
     }
 
     /**
@@ -358,34 +358,34 @@ public final class SimulatedNode {
         fault = what;
     }
 
-    void receive(Message message) {
-        if (fault != null && message instanceof Message.ForwardedCommands) {
-            world.scheduler().after(chance.nextLong(8 * Scheduler.MILLI) + 1, fault);
+    void receive(RaftMessage message) {
+        if (fault != null && message instanceof RaftMessage.ForwardedCommands) {
+            world.scheduler().after(random.nextLong(8 * VirtualScheduler.MILLI) + 1, fault);
             fault = null;
         }
-        later(0, live -> live.receive(message));
+        later(0, withBackend -> withBackend.receive(message));
     }
 
-    void propose(Bytes command, Consumer<Refusal> refused) {
-        later(0, live -> live.propose(command, refused));
+    void propose(Bytes command, Consumer<RaftRefusal> refused) {
+        later(0, withBackend -> withBackend.propose(command, refused));
     }
 
     void propose(MembershipChange change, Bytes context) {
-        later(0, live -> live.propose(change, context));
+        later(0, withBackend -> withBackend.propose(change, context));
     }
 
-    void readPoint(ReadAnswer answer) {
-        later(0, live -> live.readPoint(answer));
+    void readIndex(ReadCallback callback) {
+        later(0, withBackend -> withBackend.readIndex(callback));
     }
 
     void transfer(MemberId to) {
-        later(0, live -> live.transfer(to));
+        later(0, withBackend -> withBackend.transfer(to));
     }
 
     /** Calls back with the applied index as soon as it is at least the one given. */
-    void whenApplied(long index, LongConsumer look) {
+    void whenApplied(long index, LongConsumer callback) {
         if (run != null) {
-            run.whenApplied(index, look);
+            run.whenApplied(index, callback);
         }
     }
 
@@ -396,15 +396,15 @@ public final class SimulatedNode {
         var then = runs;
         Runnable guarded =
                 () -> {
-                    var live = run;
-                    if (live != null && runs == then) {
-                        action.accept(live);
+                    var withBackend = run;
+                    if (withBackend != null && runs == then) {
+                        action.accept(withBackend);
                     }
                 };
         if (nanos == 0) {
-            pause.unlessOn(guarded);
+            pause.runOrDefer(guarded);
         } else {
-            world.scheduler().after(nanos, () -> pause.unlessOn(guarded));
+            world.scheduler().after(nanos, () -> pause.runOrDefer(guarded));
         }
     }
 
@@ -412,8 +412,8 @@ public final class SimulatedNode {
  * A human-readable status.
  */
     String describe() {
-        var live = run;
-        var doing = live == null ? fate.name() + " and down" : live.describe();
-        return "n%d%s: %s".formatted(number, pause.isOn() ? " (paused)" : "", doing);
+        var withBackend = run;
+        var doing = withBackend == null ? lifecycle.name() + " and down" : withBackend.describe();
+        return "n%d%s: %s".formatted(number, pause.isPaused() ? " (paused)" : "", doing);
     }
 }

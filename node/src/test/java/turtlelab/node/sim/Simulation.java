@@ -4,47 +4,47 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
-import turtlelab.node.sim.Plan.Aftermath;
-import turtlelab.node.sim.check.Evidence;
-import turtlelab.node.sim.check.Ledger;
-import turtlelab.node.sim.check.Scheduler;
-import turtlelab.node.sim.check.Trace;
-import turtlelab.node.sim.check.Violation;
-import turtlelab.node.sim.check.Violation.Promise;
-import turtlelab.node.sim.check.World;
+import turtlelab.node.sim.SimulationPlan.ResidualFault;
+import turtlelab.node.sim.check.FaultCoverage;
+import turtlelab.node.sim.check.ClusterModel;
+import turtlelab.node.sim.check.VirtualScheduler;
+import turtlelab.node.sim.check.SimulationTrace;
+import turtlelab.node.sim.check.InvariantViolation;
+import turtlelab.node.sim.check.InvariantViolation.Invariant;
+import turtlelab.node.sim.check.SimulationWorld;
 
 /**
  * One seed's run: a safety phase with arbitrary faults, then a liveness phase in which a healed quorum must recover within a bounded time.
  */
 final class Simulation {
-    private static final long MILLI = Scheduler.MILLI;
+    private static final long MILLI = VirtualScheduler.MILLI;
     private static final long STEP = 20 * MILLI;
-    private static final long HEALING = 15_000 * MILLI;
+    private static final long RECOVERY_TIMEOUT = 15_000 * MILLI;
     private static final long WATCHED = 3_000 * MILLI;
 
-    private final Plan plan;
-    private final World world;
-    private final Cluster cluster;
-    private final Faults faults;
-    private final Operator operator;
+    private final SimulationPlan plan;
+    private final SimulationWorld world;
+    private final SimulatedCluster cluster;
+    private final SimulatedFaults faults;
+    private final SimulatedOperator operator;
 
-    Simulation(Plan plan, Make make, NodeBugs bugs, SplittableRandom chance, boolean inWords) {
+    Simulation(SimulationPlan plan, NodeStack stack, NodeBugs bugs, SplittableRandom random, boolean inWords) {
         this.plan = plan;
-        var scheduler = new Scheduler();
-        var evidence = new Evidence();
-        var ledger = new Ledger(evidence);
-        this.world = new World(scheduler, new Trace(scheduler, inWords), evidence, ledger);
-        this.cluster = new Cluster(world, chance.split(), make, bugs);
-        this.faults = new Faults(cluster, world, chance.split(), plan);
-        this.operator = new Operator(cluster, world, chance.split(), plan.operatorEvery());
+        var scheduler = new VirtualScheduler();
+        var faultCoverage = new FaultCoverage();
+        var clusterModel = new ClusterModel(faultCoverage);
+        this.world = new SimulationWorld(scheduler, new SimulationTrace(scheduler, inWords), faultCoverage, clusterModel);
+        this.cluster = new SimulatedCluster(world, random.split(), stack, bugs);
+        this.faults = new SimulatedFaults(cluster, world, random.split(), plan);
+        this.operator = new SimulatedOperator(cluster, world, random.split(), plan.operatorEvery());
     }
 
     /**
  * 
- * @throws Violation if an invariant is violated
+ * @throws InvariantViolation if an invariant is violated
  */
     void run() {
-        cluster.begin(plan.founders());
+        cluster.bootstrap(plan.voters());
         cluster.clients().start();
         faults.start();
         if (plan.operatorEvery() > 0) {
@@ -52,7 +52,7 @@ final class Simulation {
         }
         world.scheduler().runUntil(plan.safety());
         heal();
-        aftermath();
+        injectResidualFault();
     }
 
     /**
@@ -62,25 +62,25 @@ final class Simulation {
         return cluster.nodes().stream().map(SimulatedNode::describe).toList();
     }
 
-    World world() {
+    SimulationWorld world() {
         return world;
     }
 
     private void heal() {
         world.trace().event("from here on everything is healed");
-        faults.end();
-        operator.rest();
+        faults.healAll();
+        operator.stop();
         await("the operator's errand to be done", operator::idle);
         cluster.clients().stop();
         awaitService(members());
     }
 
-    private void aftermath() {
+    private void injectResidualFault() {
         var healthy = members();
         var leader = cluster.leaderOr(healthy.getFirst());
         var others = new ArrayList<>(healthy);
-        var aftermath = voters() < 3 ? Aftermath.ALL_HEALED : plan.aftermath();
-        switch (aftermath) {
+        var injectResidualFault = voters() < 3 ? ResidualFault.ALL_HEALED : plan.residualFault();
+        switch (injectResidualFault) {
             case ALL_HEALED -> {}
             case DEAF_LEADER -> {
                 others.remove(leader);
@@ -93,7 +93,7 @@ final class Simulation {
                 cluster.network().cut(leader.number(), odd.number());
             }
         }
-        if (aftermath != Aftermath.DEAF_LEADER) {
+        if (injectResidualFault != ResidualFault.DEAF_LEADER) {
             checkLeaderStays();
         }
         awaitService(others);
@@ -101,14 +101,14 @@ final class Simulation {
     }
 
     private int voters() {
-        return world.ledger().membership().voters().size();
+        return world.model().membership().voters().size();
     }
 
     /**
  * The current members that still have their disks.
  */
     private List<SimulatedNode> members() {
-        var membership = world.ledger().membership();
+        var membership = world.model().membership();
         return cluster.nodes().stream()
                 .filter(node -> membership.contains(node.id()) && !node.lost())
                 .toList();
@@ -130,20 +130,20 @@ final class Simulation {
     }
 
     private void checkLeaderStays() {
-        var before = world.ledger().leadersSoFar();
+        var before = world.model().leadersSoFar();
         world.scheduler().runUntil(world.scheduler().nanos() + WATCHED);
-        if (world.ledger().leadersSoFar() > before) {
-            throw new Violation(
-                    Promise.STABLE_LEADER,
+        if (world.model().leadersSoFar() > before) {
+            throw new InvariantViolation(
+                    Invariant.STABLE_LEADER,
                     "another leader though the old one is heard by a quorum");
         }
     }
 
     private void await(String what, BooleanSupplier done) {
-        var deadline = world.scheduler().nanos() + HEALING;
+        var deadline = world.scheduler().nanos() + RECOVERY_TIMEOUT;
         while (!done.getAsBoolean()) {
             if (world.scheduler().nanos() > deadline) {
-                throw new Violation(Promise.LIVENESS, "waited in vain for " + what);
+                throw new InvariantViolation(Invariant.LIVENESS, "waited in vain for " + what);
             }
             world.scheduler().runUntil(world.scheduler().nanos() + STEP);
         }
@@ -154,7 +154,7 @@ final class Simulation {
  */
     private final class Probe {
         private final SimulatedNode node;
-        private final long floor = cluster.clients().answers();
+        private final long floor = cluster.clients().responses();
         private boolean asking;
         private int steps;
 
@@ -168,7 +168,7 @@ final class Simulation {
         }
 
         private boolean written() {
-            if (mayAsk() && !answered(1)) {
+            if (maySend() && !answered(1)) {
                 asking = true;
                 cluster.clients().write(node, () -> asking = false);
             }
@@ -176,19 +176,19 @@ final class Simulation {
         }
 
         private boolean read() {
-            if (mayAsk() && !answered(2)) {
+            if (maySend() && !answered(2)) {
                 asking = true;
                 cluster.clients().read(node, () -> asking = false);
             }
             return answered(2);
         }
 
-        private boolean mayAsk() {
+        private boolean maySend() {
             return !asking && ++steps % 10 == 0;
         }
 
         private boolean answered(int times) {
-            return cluster.clients().answers() - floor >= times;
+            return cluster.clients().responses() - floor >= times;
         }
     }
 }

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.State;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.auth.AccountChange;
@@ -32,7 +32,7 @@ class SnapshotExportTest {
 
     @TempDir private Path folder;
     private final Storage storage = Storage.inMemory();
-    private final State state = State.open(storage);
+    private final ReplicatedState state = ReplicatedState.open(storage);
 
     @Test
     void versionsDeletionsAndLeasesComeBack() throws IOException {
@@ -63,7 +63,7 @@ class SnapshotExportTest {
                         new AccountChange.AddUser("certified", ""),
                         new AccountChange.GrantRole("root", "root"),
                         new AccountChange.AddRole("r"),
-                        new AccountChange.Permit("r", new Permission(range, false, true)),
+                        new AccountChange.GrantPermission("r", new Permission(range, false, true)),
                         new AccountChange.Enable())
                 .forEach(change -> apply(new Command.ChangeAccounts(change)));
 
@@ -72,9 +72,9 @@ class SnapshotExportTest {
 
     @Test
     void aRevisionThatNoKeyHasComesBack() throws IOException {
-        KvStore.open(storage).skip(1000, false);
+        KvStore.open(storage).bumpRevision(1000, false);
 
-        var restored = State.open(Saved.restored(saved()));
+        var restored = ReplicatedState.open(SnapshotFixtures.restored(saved()));
 
         assertThat(restored.kv().revision()).isEqualTo(1001);
         assertThat(restored.kv().keys()).isZero();
@@ -82,30 +82,30 @@ class SnapshotExportTest {
     }
 
     @Test
-    void anAlarmAboutWrongDataIsToldToWhoRestores() throws IOException {
+    void aCorruptAlarmIsAWarningOnRestore() throws IOException {
         apply(new Command.RaiseAlarm(new RaisedAlarm(new MemberId(0xab), Alarm.CORRUPT)));
 
-        try (var file = SnapshotFile.open(saved(), Checksum.REQUIRED)) {
+        try (var file = SnapshotFile.open(saved(), ChecksumPolicy.REQUIRED)) {
             assertThat(file.warnings()).singleElement().asString().contains("ab had the alarm");
         }
     }
 
-    private State assertTablesComeBack(String... tables) throws IOException {
-        var restored = Saved.restored(saved());
+    private ReplicatedState assertTablesComeBack(String... tables) throws IOException {
+        var restored = SnapshotFixtures.restored(saved());
         for (var table : tables) {
             assertThat(rows(restored, table)).isNotEmpty().isEqualTo(rows(storage, table));
         }
-        return State.open(restored);
+        return ReplicatedState.open(restored);
     }
 
     private Path saved() throws IOException {
         state.save();
-        return Files.write(folder.resolve("snapshot.db"), Saved.of(storage));
+        return Files.write(folder.resolve("snapshot.db"), SnapshotFixtures.of(storage));
     }
 
     private void apply(Command... commands) {
         for (var command : commands) {
-            assertThat(state.apply(command, 1)).isNotInstanceOf(Result.Refused.class);
+            assertThat(state.apply(command, 1)).isNotInstanceOf(ApplyResult.Refused.class);
         }
     }
 

@@ -19,10 +19,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.join.base.Thorough;
-import turtlelab.node.auth.Passwords;
-import turtlelab.node.state.State;
-import turtlelab.node.storage.ImageSink;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.storage.StateSnapshotSink;
 
 /**
  * Tests with intact and damaged files of real etcd, and with files that are not snapshots.
@@ -34,15 +34,15 @@ class SnapshotFileTest {
 
     @Test
     void itsNumbersAreThoseThatEtcdctlPrints() throws IOException {
-        try (var file = SnapshotFile.open(Saved.unpack(Saved.ETCD, folder), Checksum.REQUIRED)) {
-            assertThat(file.inventory())
-                    .isEqualTo(new Inventory(93080317, 67, 75, 61440, List.of()));
+        try (var file = SnapshotFile.open(SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder), ChecksumPolicy.REQUIRED)) {
+            assertThat(file.summary())
+                    .isEqualTo(new SnapshotSummary(93080317, 67, 75, 61440, List.of()));
         }
     }
 
     @Test
-    void keysLeasesAndPasswordsOfEtcdCount() throws Exception {
-        var state = State.open(Saved.restored(Saved.unpack(Saved.ETCD, folder)));
+    void keysLeasesAndPasswordsOfEtcdAreRestored() throws Exception {
+        var state = ReplicatedState.open(SnapshotFixtures.restored(SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder)));
 
         assertThat(state.kv().keys()).as("the deleted one too").isEqualTo(64);
         assertThat(state.kv().compactedRevision()).isEqualTo(3);
@@ -50,17 +50,17 @@ class SnapshotFileTest {
         var ada = state.accounts().user("ada").orElseThrow();
         assertThat(ada.roles()).containsExactly("reader");
         assertThat(ada.since()).isEqualTo(state.accounts().revision());
-        assertThat(new Passwords(new SecureRandom()).isRight("secret", ada.hash())).isTrue();
+        assertThat(new PasswordHasher(new SecureRandom()).matches("secret", ada.hash())).isTrue();
     }
 
     @Test
     void aSnapshotOfEtcd35HasItsNumbersAndItsState() throws IOException {
-        var path = Saved.unpack(Saved.ETCD_3_5, folder);
-        try (var file = SnapshotFile.open(path, Checksum.REQUIRED)) {
-            assertThat(file.inventory())
-                    .isEqualTo(new Inventory(0xafa60069L, 6, 18, 20_480, List.of()));
+        var path = SnapshotFixtures.unpack(SnapshotFixtures.ETCD_3_5, folder);
+        try (var file = SnapshotFile.open(path, ChecksumPolicy.REQUIRED)) {
+            assertThat(file.summary())
+                    .isEqualTo(new SnapshotSummary(0xafa60069L, 6, 18, 20_480, List.of()));
         }
-        var state = State.open(Saved.restored(path));
+        var state = ReplicatedState.open(SnapshotFixtures.restored(path));
 
         assertThat(state.kv().revision()).isEqualTo(6);
         assertThat(state.kv().compactedRevision()).isEqualTo(3);
@@ -76,23 +76,23 @@ class SnapshotFileTest {
         "BZh91AY, unpack it",
         "some text, not an etcd or turtled snapshot"
     })
-    void aForeignFileIsCalledWhatItIs(String content, String words) throws IOException {
+    void theTypeOfAForeignFileIsReported(String content, String message) throws IOException {
         var file = Files.writeString(folder.resolve("x"), content);
-        assertThatThrownBy(() -> Saved.restored(file)).hasMessageContainingAll(file + ": ", words);
+        assertThatThrownBy(() -> SnapshotFixtures.restored(file)).hasMessageContainingAll(file + ": ", message);
     }
 
     @Test
-    void aFolderIsAnsweredWithTheFileInIt() {
-        assertThatThrownBy(() -> Saved.restored(folder)).hasMessageContaining("member/snap/db");
+    void theErrorForAFolderNamesTheDatabaseFile() {
+        assertThatThrownBy(() -> SnapshotFixtures.restored(folder)).hasMessageContaining("member/snap/db");
     }
 
     @Test
     void aDatabaseThatChangesWhileItIsReadIsRefused() throws IOException {
-        var path = Saved.unpack(Saved.ETCD, folder);
-        var other = Saved.of(Saved.restored(path));
-        try (var file = SnapshotFile.open(path, Checksum.REQUIRED)) {
+        var path = SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder);
+        var other = SnapshotFixtures.of(SnapshotFixtures.restored(path));
+        try (var file = SnapshotFile.open(path, ChecksumPolicy.REQUIRED)) {
             Files.write(path, other);
-            assertThatThrownBy(() -> file.read(ImageSink.NOBODY))
+            assertThatThrownBy(() -> file.read(StateSnapshotSink.DISCARD))
                     .hasMessageContaining("stop its etcd");
         }
     }
@@ -104,11 +104,11 @@ class SnapshotFileTest {
     @ValueSource(booleans = {false, true})
     @Timeout(300)
     void whateverIsDamagedItIsRefusedOrAStateThatOpens(boolean ours) throws IOException {
-        var path = Saved.unpack(Saved.ETCD, folder);
-        var whole = ours ? Saved.of(Saved.restored(path)) : Files.readAllBytes(path);
-        var bare = Arrays.copyOf(whole, whole.length - Checksum.BYTES);
+        var path = SnapshotFixtures.unpack(SnapshotFixtures.ETCD, folder);
+        var intact = ours ? SnapshotFixtures.of(SnapshotFixtures.restored(path)) : Files.readAllBytes(path);
+        var bare = Arrays.copyOf(intact, intact.length - ChecksumPolicy.BYTES);
         Files.write(path, bare);
-        var seeds = Thorough.times(500, 10_000);
+        var seeds = ThoroughMode.times(500, 10_000);
         var refused = 0;
         try (var file = FileChannel.open(path, StandardOpenOption.WRITE)) {
             for (int seed = 0; seed < seeds; seed++) {
@@ -122,19 +122,19 @@ class SnapshotFileTest {
     /**
  * Mostly damages page headers, which hold lengths and pointers.
  */
-    private static ByteBuffer damaged(byte[] whole, SplittableRandom chance) {
-        var bytes = whole.clone();
-        for (int left = chance.nextInt(1, 4); left > 0; left--) {
-            var page = chance.nextInt(2, bytes.length / PAGE) * PAGE;
-            var at = page + chance.nextInt(1 << chance.nextInt(4, 13));
-            switch (chance.nextInt(4)) {
-                case 0 -> bytes[at] = (byte) (bytes[at] ^ (1 << chance.nextInt(8)));
-                case 1 -> bytes[at] = (byte) chance.nextInt(bytes.length / PAGE);
+    private static ByteBuffer damaged(byte[] intact, SplittableRandom random) {
+        var bytes = intact.clone();
+        for (int left = random.nextInt(1, 4); left > 0; left--) {
+            var page = random.nextInt(2, bytes.length / PAGE) * PAGE;
+            var at = page + random.nextInt(1 << random.nextInt(4, 13));
+            switch (random.nextInt(4)) {
+                case 0 -> bytes[at] = (byte) (bytes[at] ^ (1 << random.nextInt(8)));
+                case 1 -> bytes[at] = (byte) random.nextInt(bytes.length / PAGE);
                 case 2 -> Arrays.fill(bytes, at, Math.min(at + 4, bytes.length), (byte) -1);
                 default ->
                         System.arraycopy(
-                                whole,
-                                chance.nextInt(whole.length - 16),
+                                intact,
+                                random.nextInt(intact.length - 16),
                                 bytes,
                                 Math.min(at, bytes.length - 16),
                                 16);
@@ -144,10 +144,10 @@ class SnapshotFileTest {
     }
 
     private static boolean isRefused(Path path, int seed) throws IOException {
-        try (var storage = Saved.restored(path)) {
-            assertThat(State.open(storage).kv().revision()).isPositive();
+        try (var storage = SnapshotFixtures.restored(path)) {
+            assertThat(ReplicatedState.open(storage).kv().revision()).isPositive();
             return false;
-        } catch (SnapshotFile.Refused _) {
+        } catch (SnapshotFile.InvalidSnapshotException _) {
             return true;
         } catch (RuntimeException e) {
             throw new AssertionError("seed " + seed, e);

@@ -16,29 +16,29 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.KvStore;
 import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.index.NameRoom;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.state.kv.index.KeyAllocator;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
-import turtlelab.node.storage.Unfinished;
+import turtlelab.node.storage.UnfinishedChange;
 
 /**
  * Tests of a request whose changes exceed the heap limit: it is flushed in parts, and a crash between any two leaves no trace of it.
  */
 class LargeRequestTest {
     private static final int KEYS = 1_500;
-    private static final long MOST_HELD = 14 << 20;
-    private static final Mark BEFORE = new Mark(100, 1, Bytes.utf8("members"));
+    private static final long MAX_HELD = 14 << 20;
+    private static final SnapshotMetadata BEFORE = new SnapshotMetadata(100, 1, Bytes.utf8("members"));
     private static final KeyRange ALL = new KeyRange(Bytes.utf8("k"), Bytes.utf8("l"));
 
     @TempDir private Path folder;
     private final List<Path> copies = new ArrayList<>();
     private Storage storage;
-    private State state;
+    private ReplicatedState state;
 
     @BeforeEach
     void open() throws IOException {
         storage = Storage.open(folder.resolve("state.mv"));
-        state = State.open(storage, new KvStore.Bounds(this::write, Long.MAX_VALUE, NameRoom.HEAP));
+        state = ReplicatedState.open(storage, new KvStore.Limits(this::write, Long.MAX_VALUE, KeyAllocator.HEAP));
     }
 
     @AfterEach
@@ -47,13 +47,13 @@ class LargeRequestTest {
     }
 
     @Test
-    void aDeletionOfManyKeysIsWholeOrNotThereAtAll() throws IOException {
+    void deletingManyKeysIsAtomic() throws IOException {
         fill(0);
         assertNothingIsLeftOf(new Command.Write(new Operation.Delete(ALL, false)));
     }
 
     @Test
-    void theEndOfALeaseWithManyKeysIsWholeOrNotThereAtAll() throws IOException {
+    void revokingALeaseWithManyKeysIsAtomic() throws IOException {
         fill(1);
         assertNothingIsLeftOf(new Command.RevokeLease(1));
     }
@@ -62,7 +62,7 @@ class LargeRequestTest {
  * Each lease has its own revision, so those already revoked need not be revoked again.
  */
     @Test
-    void theEndOfManyLeasesGoesOnWhereItWasBrokenOff() throws IOException {
+    void expiryOfManyLeasesResumesAfterACrash() throws IOException {
         fill(3);
         apply(new Command.ExpireLeases(List.of(1L, 2L, 3L), 1));
         assertThat(state.leases().count()).isZero();
@@ -71,7 +71,7 @@ class LargeRequestTest {
 
     /** The request is small, and what it writes is not. */
     @Test
-    void putsThatKeepLargeValuesAreWholeOrNotThereAtAll() throws IOException {
+    void putsThatKeepLargeValuesAreAtomic() throws IOException {
         var value = Bytes.utf8("v".repeat(500_000));
         var keepers = new ArrayList<Operation>();
         for (int i = 0; i < 30; i++) {
@@ -89,8 +89,8 @@ class LargeRequestTest {
         apply(command);
         for (var copy : copies) {
             try (var crashed = Storage.open(copy)) {
-                assertThat(crashed.mark()).isEqualTo(BEFORE);
-                assertThat(State.open(crashed).hash()).isEqualTo(before);
+                assertThat(crashed.metadata()).isEqualTo(BEFORE);
+                assertThat(ReplicatedState.open(crashed).hash()).isEqualTo(before);
             }
         }
         assertDoneAgain(command);
@@ -99,10 +99,10 @@ class LargeRequestTest {
     private void assertDoneAgain(Command command) throws IOException {
         state.publish(BEFORE.index() + 1);
         assertThat(copies).isNotEmpty();
-        assertThat(storage.uncommittedBytes()).isLessThan(MOST_HELD);
+        assertThat(storage.uncommittedBytes()).isLessThan(MAX_HELD);
         for (var copy : copies) {
             try (var crashed = Storage.open(copy)) {
-                var again = State.open(crashed);
+                var again = ReplicatedState.open(crashed);
                 again.apply(command, 1);
                 again.publish(BEFORE.index() + 1);
                 assertThat(again.hash()).isEqualTo(state.hash());
@@ -136,8 +136,8 @@ class LargeRequestTest {
     /**
  * Flushes as a replica does, and saves what a crash would leave.
  */
-    private void write(Unfinished command) {
-        assertThat(storage.uncommittedBytes()).isLessThan(MOST_HELD);
+    private void write(UnfinishedChange command) {
+        assertThat(storage.uncommittedBytes()).isLessThan(MAX_HELD);
         state.save();
         storage.commitPart(BEFORE, command);
         var copy = folder.resolve("copy" + copies.size());

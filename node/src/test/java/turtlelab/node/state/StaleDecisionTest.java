@@ -15,11 +15,11 @@ import turtlelab.node.storage.Storage;
 class StaleDecisionTest {
     private static final long TERM = 5;
 
-    private final State state = State.open(Storage.inMemory());
+    private final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
 
     @ParameterizedTest
     @ValueSource(longs = {1, TERM - 1, TERM + 1})
-    void leasesThatRanOutByTheClockOfAnotherLeaderGoOn(long decidedIn) {
+    void leaseExpiryDecidedByAnotherLeaderIsIgnored(long decidedIn) {
         state.apply(new Command.GrantLease(7, 60), TERM);
         state.apply(new Command.Write(put()), TERM);
         state.apply(new Command.ExpireLeases(List.of(7L), decidedIn), TERM);
@@ -32,11 +32,11 @@ class StaleDecisionTest {
     @ValueSource(longs = {1, TERM - 1, TERM + 1})
     void aWriteThatAnotherLeaderDecidedIsRefused(long decidedIn) {
         assertThat(state.apply(new Command.WriteInTerm(put(), decidedIn), TERM))
-                .isEqualTo(new Result.Refused(Rejection.NOT_LEADER));
+                .isEqualTo(new ApplyResult.Refused(Rejection.NOT_LEADER));
         state.publish(1);
         assertThat(state.kv().revision()).isEqualTo(1);
         assertThat(state.apply(new Command.WriteInTerm(put(), TERM), TERM))
-                .isInstanceOf(Result.Kv.class);
+                .isInstanceOf(ApplyResult.Kv.class);
     }
 
     private static Operation put() {

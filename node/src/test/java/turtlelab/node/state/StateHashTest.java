@@ -14,11 +14,11 @@ import turtlelab.node.storage.Storage;
  * Tests that state hashes are equal exactly when the data is equal.
  */
 class StateHashTest {
-    private final State state = State.open(Storage.inMemory());
+    private final ReplicatedState state = ReplicatedState.open(Storage.inMemory());
     private long index;
 
     @Test
-    void aLeaseWithoutAKeyIsData() {
+    void aLeaseWithoutKeysChangesTheHash() {
         int without = after(new Command.GrantLease(1, 60));
         assertThat(after(new Command.GrantLease(7, 60))).isNotEqualTo(without);
         assertThat(after(new Command.RevokeLease(7))).isEqualTo(without);
@@ -27,8 +27,8 @@ class StateHashTest {
     }
 
     @Test
-    void theOrderInWhichLeasesWereGrantedIsNoData() {
-        var other = State.open(Storage.inMemory());
+    void theOrderOfLeaseGrantsDoesNotChangeTheHash() {
+        var other = ReplicatedState.open(Storage.inMemory());
         for (long id : new long[] {1, 2, 3}) {
             state.apply(new Command.GrantLease(id, 10 * id), 1);
             other.apply(new Command.GrantLease(4 - id, 10 * (4 - id)), 1);

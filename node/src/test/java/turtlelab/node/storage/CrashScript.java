@@ -41,16 +41,16 @@ final class CrashScript {
             case 0, 1, 2, 3, 4 -> entry();
             case 5, 6, 7, 8, 9 -> commit();
             case 10, 11, 12 -> durable = storage.sync().index();
-            case 13 -> storage.tidy();
+            case 13 -> storage.compactChunks();
             case 14 -> storage.rewrite(1 << random.nextInt(12, 20));
             case 15, 16 -> shrink();
             case 17, 18 -> largeEntry();
-            default -> image();
+            default -> snapshot();
         }
     }
 
     private void commit() {
-        storage.commit(mark());
+        storage.commit(metadata());
         committed = index;
     }
 
@@ -80,7 +80,7 @@ final class CrashScript {
     }
 
     private void shrink() {
-        storage.shrink(mark());
+        storage.shrink(metadata());
         committed = index;
     }
 
@@ -93,7 +93,7 @@ final class CrashScript {
             for (int i = 0; i < 20; i++) {
                 put(LARGE, Bytes.utf8(first.utf8() + "-" + part + "-" + i), 100);
             }
-            storage.commitPart(mark(), new Unfinished(LARGE, first));
+            storage.commitPart(metadata(), new UnfinishedChange(LARGE, first));
             committed = index;
             if (random.nextInt(4) == 0) {
                 durable = storage.sync().index();
@@ -110,11 +110,11 @@ final class CrashScript {
     /**
  * Installs a snapshot of the same content, as if a leader had sent it.
  */
-    private void image() throws IOException {
-        try (var image = storage.image(mark());
-                var writer = ImageWriter.replacing(storage, mark())) {
+    private void snapshot() throws IOException {
+        try (var snapshot = storage.snapshot(metadata());
+                var writer = StateSnapshotWriter.replacing(storage, metadata())) {
             var buffer = ByteBuffer.allocate(random.nextInt(100, 100_000));
-            while (image.read(buffer) >= 0) {
+            while (snapshot.read(buffer) >= 0) {
                 writer.write(buffer.flip());
                 buffer.clear();
             }
@@ -126,8 +126,8 @@ final class CrashScript {
         }
     }
 
-    private Mark mark() {
-        return new Mark(index, 1, Bytes.utf8("members at " + index));
+    private SnapshotMetadata metadata() {
+        return new SnapshotMetadata(index, 1, Bytes.utf8("members at " + index));
     }
 
     /**
@@ -147,11 +147,11 @@ final class CrashScript {
     /**
  * Checks that recovery finds exactly the state of one index.
  */
-    Storage check(SimulatedFolder left, long least) throws IOException {
+    Storage check(SimulatedFolder left, long minIndex) throws IOException {
         var found = Storage.open(left.open(), FILE);
-        var mark = found.mark();
-        assertThat(mark.index()).isGreaterThanOrEqualTo(least);
-        assertThat(contents(found)).isEqualTo(history.get(mark.index()));
+        var metadata = found.metadata();
+        assertThat(metadata.index()).isGreaterThanOrEqualTo(minIndex);
+        assertThat(contents(found)).isEqualTo(history.get(metadata.index()));
         assertThat(left.files()).containsExactly(FILE);
         return found;
     }
@@ -159,9 +159,9 @@ final class CrashScript {
     /**
  * Continues from the recovered state.
  */
-    void restart(SimulatedFolder left, long least) throws IOException {
-        storage = check(left, least);
-        index = storage.mark().index();
+    void restart(SimulatedFolder left, long minIndex) throws IOException {
+        storage = check(left, minIndex);
+        index = storage.metadata().index();
         now = new TreeMap<>(history.get(index));
         committed = index;
         durable = index;

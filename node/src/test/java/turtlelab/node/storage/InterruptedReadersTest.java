@@ -58,10 +58,10 @@ class InterruptedReadersTest {
         Thread.currentThread().interrupt();
         try (var storage = filled()) {
             storage.rewrite(1 << 20);
-            storage.tidy();
-            storage.commit(new Mark(1, 1, Bytes.EMPTY));
+            storage.compactChunks();
+            storage.commit(new SnapshotMetadata(1, 1, Bytes.EMPTY));
             storage.sync();
-            storage.shrink(storage.mark());
+            storage.shrink(storage.metadata());
             assertThat(storage.table("t").get(key(7))).isEqualTo(LARGE);
         } finally {
             assertThat(Thread.interrupted()).isTrue();
@@ -70,9 +70,9 @@ class InterruptedReadersTest {
 
     private static void write(Storage storage, int round) {
         storage.table("t").put(key(round), LARGE);
-        storage.commit(new Mark(round, 1, Bytes.EMPTY));
+        storage.commit(new SnapshotMetadata(round, 1, Bytes.EMPTY));
         storage.sync();
-        storage.tidy();
+        storage.compactChunks();
     }
 
     private Storage filled() throws IOException {
@@ -80,10 +80,10 @@ class InterruptedReadersTest {
         for (int i = 0; i < KEYS; i++) {
             storage.table("t").put(key(i), LARGE);
             if (i % 500 == 0) {
-                storage.commit(Mark.ORIGIN);
+                storage.commit(SnapshotMetadata.ORIGIN);
             }
         }
-        storage.commit(Mark.ORIGIN);
+        storage.commit(SnapshotMetadata.ORIGIN);
         return storage;
     }
 

@@ -11,22 +11,22 @@ import org.h2.mvstore.MVStore;
 import org.h2.mvstore.MVStoreException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.sim.disk.DiskFaults;
+import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedFolder;
-import turtlelab.node.storage.files.RawBytes;
+import turtlelab.node.storage.files.ByteArrayType;
 
 /**
  * Injects a kill or power loss before every write, sync, truncate, rename and delete. The recovered state must be consistent and include all acknowledged commits. More seeds: {@code -Dstorage.seeds=500}.
  */
 class StorageCrashTest {
-    private static final int SEEDS = Integer.getInteger("storage.seeds", Thorough.times(2, 4));
-    private static final int LIVES = 4;
+    private static final int SEEDS = Integer.getInteger("storage.seeds", ThoroughMode.times(2, 4));
+    private static final int RUNS = 4;
     private static final int STEPS = 30;
-    private static final int SHORT_LIVES = 10;
+    private static final int SHORT_RUNS = 10;
 
-    private SplittableRandom chance = new SplittableRandom();
+    private SplittableRandom random = new SplittableRandom();
     private SimulatedFolder disk = new SimulatedFolder();
     private int crashes;
 
@@ -43,35 +43,35 @@ class StorageCrashTest {
     }
 
     private long losePower(SimulatedFolder disk, CrashScript script) {
-        disk.losePower(chance);
+        disk.losePower(random);
         return script.durable();
     }
 
     @Test
     void aProcessMayBeKilledAtAnyMoment() {
-        play(script -> playToTheEnd(script, StorageCrashTest::kill));
+        runSeeds(script -> runToTheEnd(script, StorageCrashTest::kill));
         assertThat(crashes).isGreaterThan(SEEDS * 100);
     }
 
     @Test
     void thePowerMayGoAtAnyMoment() {
-        play(script -> playToTheEnd(script, this::losePower));
+        runSeeds(script -> runToTheEnd(script, this::losePower));
         assertThat(crashes).isGreaterThan(SEEDS * 100);
     }
 
     @Test
     void aProcessMayBeKilledInTheMiddleOfAWrite() {
-        play(script -> playShortLives(script, () -> disk.kill(), StorageCrashTest::kill));
+        runSeeds(script -> runWithEarlyCrashes(script, () -> disk.kill(), StorageCrashTest::kill));
     }
 
     @Test
     void thePowerMayGoAgainAndAgain() {
-        play(script -> playShortLives(script, () -> disk.kill(), this::losePower));
+        runSeeds(script -> runWithEarlyCrashes(script, () -> disk.kill(), this::losePower));
     }
 
     @Test
-    void aDiskThatFailsOnceTakesNothingAwayThatWasPromised() {
-        play(script -> playShortLives(script, StorageCrashTest::refuse, this::losePower));
+    void aSingleDiskFailureLosesNoAcknowledgedCommit() {
+        runSeeds(script -> runWithEarlyCrashes(script, StorageCrashTest::refuse, this::losePower));
     }
 
     /**
@@ -79,10 +79,10 @@ class StorageCrashTest {
  */
     @Test
     void whatAFailedSyncHasLeftInMemoryIsWrittenByTheNextStart() {
-        play(
+        runSeeds(
                 script -> {
-                    for (int life = 0; life < SHORT_LIVES; life++) {
-                        playUntil(script, StorageCrashTest::refuse, StorageCrashTest::kill);
+                    for (int run = 0; run < SHORT_RUNS; run++) {
+                        runUntil(script, StorageCrashTest::refuse, StorageCrashTest::kill);
                         script.restart(disk, losePower(disk, script));
                     }
                 });
@@ -92,28 +92,28 @@ class StorageCrashTest {
  * After a start that found nothing, the first sync must not make stale content durable.
  */
     @Test
-    void aYoungFileMayLoseItsPowerAgainAndAgain() throws IOException {
+    void aNewFileSurvivesRepeatedPowerLoss() throws IOException {
         for (int seed = 0; seed < 200; seed++) {
-            var chance = new SplittableRandom(seed);
+            var random = new SplittableRandom(seed);
             var disk = new SimulatedFolder();
             long durable = 0;
             for (int run = 0; run < 5; run++) {
                 var storage = Storage.open(disk.open(), "state");
-                assertThat(storage.mark().index())
+                assertThat(storage.metadata().index())
                         .as("seed %d", seed)
                         .isGreaterThanOrEqualTo(durable);
-                for (int i = chance.nextInt(4); i > 0; i--) {
+                for (int i = random.nextInt(4); i > 0; i--) {
                     storage.table("t").put(Bytes.utf8("k" + i), Bytes.utf8("v" + run));
-                    storage.commit(new Mark(storage.mark().index() + 1, 1, Bytes.EMPTY));
-                    durable = chance.nextInt(3) == 0 ? storage.sync().index() : durable;
+                    storage.commit(new SnapshotMetadata(storage.metadata().index() + 1, 1, Bytes.EMPTY));
+                    durable = random.nextInt(3) == 0 ? storage.sync().index() : durable;
                 }
-                disk.losePower(chance);
+                disk.losePower(random);
             }
         }
     }
 
     @Test
-    void aFileOfTheFirstFormSurvivesTheEndOfItsFirstNewProcess(@TempDir Path folder)
+    void aLegacyFileSurvivesACrashOfTheFirstUpgradedProcess(@TempDir Path folder)
             throws IOException {
         var file = folder.resolve("old");
         try (var old = new MVStore.Builder().fileName(file.toString()).open()) {
@@ -121,10 +121,10 @@ class StorageCrashTest {
                     old.openMap(
                             "storage.meta",
                             new MVMap.Builder<byte[], byte[]>()
-                                    .keyType(RawBytes.TYPE)
-                                    .valueType(RawBytes.TYPE));
+                                    .keyType(ByteArrayType.TYPE)
+                                    .valueType(ByteArrayType.TYPE));
             meta.put(Bytes.utf8("format").raw(), Bytes.utf8("1").raw());
-            meta.put(Bytes.utf8("mark").raw(), new Mark(7, 1, Bytes.EMPTY).encoded().raw());
+            meta.put(Bytes.utf8("mark").raw(), new SnapshotMetadata(7, 1, Bytes.EMPTY).encoded().raw());
             old.commit();
         }
         for (boolean power : new boolean[] {false, true}) {
@@ -151,9 +151,9 @@ class StorageCrashTest {
                 if (power) {
                     struck.losePower(new SplittableRandom(at));
                 }
-                struck.setFaults(DiskFaults.NONE);
+                struck.setFaults(DiskFaultHook.NONE);
                 try (var again = Storage.open(struck.open(), "state")) {
-                    assertThat(again.mark().index()).as("after operation %d", at).isEqualTo(7);
+                    assertThat(again.metadata().index()).as("after operation %d", at).isEqualTo(7);
                 }
             }
         }
@@ -163,18 +163,18 @@ class StorageCrashTest {
         throw new IOException("No space left on device");
     }
 
-    private interface Life {
+    private interface Run {
         void of(CrashScript script) throws IOException;
     }
 
-    private void play(Life life) {
+    private void runSeeds(Run run) {
         for (int seed = 0; seed < SEEDS; seed++) {
             try {
-                chance = new SplittableRandom(seed);
+                random = new SplittableRandom(seed);
                 disk = new SimulatedFolder();
                 var script = new CrashScript(seed, disk.open());
-                for (int i = 0; i < LIVES; i++) {
-                    life.of(script);
+                for (int i = 0; i < RUNS; i++) {
+                    run.of(script);
                 }
             } catch (AssertionError | IOException | RuntimeException e) {
                 throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
@@ -185,7 +185,7 @@ class StorageCrashTest {
     /**
  * Crashes a copy of the disk at every operation.
  */
-    private void playToTheEnd(CrashScript script, Crash crash) throws IOException {
+    private void runToTheEnd(CrashScript script, Crash crash) throws IOException {
         disk.setFaults(
                 _ -> {
                     var copy = disk.copy();
@@ -195,7 +195,7 @@ class StorageCrashTest {
         for (int step = 0; step < STEPS; step++) {
             script.step();
         }
-        disk.setFaults(DiskFaults.NONE);
+        disk.setFaults(DiskFaultHook.NONE);
         script.restart(disk, crash.of(disk, script));
     }
 
@@ -203,18 +203,18 @@ class StorageCrashTest {
         void happen() throws IOException;
     }
 
-    private void playShortLives(CrashScript script, Event event, Crash crash) throws IOException {
-        for (int life = 0; life < SHORT_LIVES; life++) {
-            playUntil(script, event, crash);
+    private void runWithEarlyCrashes(CrashScript script, Event event, Crash crash) throws IOException {
+        for (int run = 0; run < SHORT_RUNS; run++) {
+            runUntil(script, event, crash);
         }
     }
 
     /**
  * Injects a fault at one operation, tearing the write.
  */
-    private void playUntil(CrashScript script, Event event, Crash crash) throws IOException {
-        var operations = new int[] {chance.nextInt(1, 2 << chance.nextInt(8))};
-        disk.tearWrites(chance);
+    private void runUntil(CrashScript script, Event event, Crash crash) throws IOException {
+        var operations = new int[] {random.nextInt(1, 2 << random.nextInt(8))};
+        disk.tearWrites(random);
         disk.setFaults(
                 _ -> {
                     if (--operations[0] == 0) {
@@ -228,7 +228,7 @@ class StorageCrashTest {
         } catch (MVStoreException | IOException _) {
             // the end of the process
         }
-        disk.setFaults(DiskFaults.NONE);
+        disk.setFaults(DiskFaultHook.NONE);
         script.restart(disk, crash.of(disk, script));
     }
 }

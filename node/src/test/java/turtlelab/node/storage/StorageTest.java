@@ -23,11 +23,11 @@ class StorageTest {
         try (var storage = Storage.open(file())) {
             storage.table("a").put(KEY, Bytes.utf8("1"));
             storage.table("b").put(KEY, Bytes.utf8("2"));
-            storage.commit(new Mark(7, 3, Bytes.utf8("members")));
+            storage.commit(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
         }
         try (var storage = Storage.open(file())) {
-            assertThat(storage.mark()).isEqualTo(new Mark(7, 3, Bytes.utf8("members")));
-            assertThat(storage.durable()).isEqualTo(storage.mark());
+            assertThat(storage.metadata()).isEqualTo(new SnapshotMetadata(7, 3, Bytes.utf8("members")));
+            assertThat(storage.durable()).isEqualTo(storage.metadata());
             assertThat(storage.table("a").get(KEY)).isEqualTo(Bytes.utf8("1"));
             assertThat(storage.table("b").get(KEY)).isEqualTo(Bytes.utf8("2"));
         }
@@ -37,7 +37,7 @@ class StorageTest {
  * As in a real state, a few values take nearly all of the memory.
  */
     @Test
-    void whatNoCommitHasWrittenIsCountedHoweverUnlikeTheValuesAre() throws IOException {
+    void uncommittedBytesAreCountedDespiteSkewedValueSizes() throws IOException {
         try (var storage = Storage.open(file())) {
             var table = storage.table("t");
             long bytes = 0;
@@ -54,7 +54,7 @@ class StorageTest {
  * No operation may write data that is newer than the metadata.
  */
     @Test
-    void aFileThatIsMadeSmallerHoldsDataAndMarkTogether() throws IOException {
+    void shrinkingKeepsDataAndMetadataConsistent() throws IOException {
         var copy = folder.resolve("copy");
         try (var storage = Storage.open(file())) {
             var table = storage.table("t");
@@ -63,15 +63,15 @@ class StorageTest {
                     var key = Bytes.utf8("k" + (i * 31 + round) % 2_500);
                     table.put(key, Bytes.utf8("v".repeat(200) + round));
                 }
-                storage.commit(new Mark(round, 1, Bytes.EMPTY));
+                storage.commit(new SnapshotMetadata(round, 1, Bytes.EMPTY));
             }
             storage.sync();
             table.put(KEY, Bytes.utf8("applied, but in no commit yet"));
-            storage.shrink(new Mark(21, 1, Bytes.EMPTY));
+            storage.shrink(new SnapshotMetadata(21, 1, Bytes.EMPTY));
             Files.copy(file(), copy); // what a killed process leaves
         }
         try (var found = Storage.open(copy)) {
-            assertThat(found.mark().index()).isEqualTo(21);
+            assertThat(found.metadata().index()).isEqualTo(21);
             assertThat(found.table("t").get(KEY)).isNotNull();
         }
     }
@@ -80,13 +80,13 @@ class StorageTest {
     void whatWasNotCommittedIsGoneWithItsIndex() throws IOException {
         try (var storage = Storage.open(file())) {
             storage.table("a").put(KEY, Bytes.utf8("old"));
-            storage.commit(new Mark(1, 1, Bytes.EMPTY));
+            storage.commit(new SnapshotMetadata(1, 1, Bytes.EMPTY));
             for (int i = 0; i < 100_000; i++) {
                 storage.table("a").put(Bytes.utf8("k" + i), Bytes.utf8("new".repeat(50)));
             }
         }
         try (var storage = Storage.open(file())) {
-            assertThat(storage.mark().index()).isEqualTo(1);
+            assertThat(storage.metadata().index()).isEqualTo(1);
             assertThat(storage.table("a").count()).isEqualTo(1);
         }
     }
@@ -105,13 +105,13 @@ class StorageTest {
                 }
                 table.put(KEY, Bytes.utf8("" + index));
                 if (random.nextInt(3) == 0) {
-                    storage.commit(new Mark(index, 1, Bytes.EMPTY));
+                    storage.commit(new SnapshotMetadata(index, 1, Bytes.EMPTY));
                 }
                 if (random.nextInt(6) == 0) {
                     storage.sync();
-                    storage.tidy();
+                    storage.compactChunks();
                 }
-                assertDataMatchesIndex(storage.mark().index());
+                assertDataMatchesIndex(storage.metadata().index());
             }
         }
     }
@@ -126,15 +126,15 @@ class StorageTest {
             for (int i = 0; i < 2000; i++) {
                 table.put(Bytes.utf8("k" + i), Bytes.utf8("synced".repeat(20)));
             }
-            storage.commit(new Mark(1, 1, Bytes.EMPTY));
+            storage.commit(new SnapshotMetadata(1, 1, Bytes.EMPTY));
             storage.sync();
             var synced = Files.readAllBytes(file());
             for (int index = 2; index < 40; index++) {
                 for (int i = 0; i < 2000; i += 3) {
                     table.put(Bytes.utf8("k" + i), Bytes.utf8("later" + index));
                 }
-                storage.tidy();
-                storage.commit(new Mark(index, 1, Bytes.EMPTY));
+                storage.compactChunks();
+                storage.commit(new SnapshotMetadata(index, 1, Bytes.EMPTY));
             }
             assertThat(storage.durable().index()).isEqualTo(1);
             var header = 2 * 4096;
@@ -144,7 +144,7 @@ class StorageTest {
             System.arraycopy(synced, 0, mixed, 0, header);
             Files.write(copy, Arrays.copyOf(mixed, synced.length));
             try (var survivor = Storage.open(copy)) {
-                assertThat(survivor.mark().index()).isEqualTo(1);
+                assertThat(survivor.metadata().index()).isEqualTo(1);
                 for (int i = 0; i < 2000; i++) {
                     assertThat(survivor.table("a").get(Bytes.utf8("k" + i)))
                             .isEqualTo(Bytes.utf8("synced".repeat(20)));
@@ -161,9 +161,9 @@ class StorageTest {
                 for (int i = 0; i < 200; i++) {
                     table.put(Bytes.utf8("k" + i), Bytes.utf8(index + "x".repeat(200)));
                 }
-                storage.commit(new Mark(index, 1, Bytes.EMPTY));
+                storage.commit(new SnapshotMetadata(index, 1, Bytes.EMPTY));
                 storage.sync();
-                storage.tidy();
+                storage.compactChunks();
             }
             assertThat(storage.size().allocated()).isLessThan(1 << 20);
             assertThat(storage.size().inUse()).isBetween(1L, storage.size().allocated());
@@ -176,14 +176,14 @@ class StorageTest {
             assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file())))
                     .isEqualTo("rw-------");
             assertThatThrownBy(() -> Storage.open(file()))
-                    .isInstanceOf(StorageFailure.class)
+                    .isInstanceOf(StorageException.class)
                     .hasMessageContaining(file().toString())
                     .hasMessageContaining("in use by another process");
         }
     }
 
     @Test
-    void aDamagedFileIsRefusedWithItsNameAndTheCure() throws IOException {
+    void aDamagedFileIsRefusedWithItsNameAndTheFix() throws IOException {
         Files.write(file(), new byte[20_000]);
         assertDamaged();
         var noise = new byte[50_000];
@@ -195,13 +195,13 @@ class StorageTest {
     @Test
     void aFileOfAnotherFormatIsRefused() throws IOException {
         try (var storage = Storage.open(file())) {
-            storage.commit(Mark.ORIGIN);
-            storage.table(Storage.OWN + "meta").put(Bytes.utf8("format"), Bytes.utf8("9"));
+            storage.commit(SnapshotMetadata.ORIGIN);
+            storage.table(Storage.INTERNAL_PREFIX + "meta").put(Bytes.utf8("format"), Bytes.utf8("9"));
             storage.table("x").put(KEY, KEY);
             storage.commitAsIs();
         }
         assertThatThrownBy(() -> Storage.open(file()))
-                .isInstanceOf(StorageFailure.class)
+                .isInstanceOf(StorageException.class)
                 .hasMessageContaining("format 9");
     }
 
@@ -213,7 +213,7 @@ class StorageTest {
         storage.retire();
         assertThat(storage.table("a").get(KEY)).isEqualTo(KEY);
         pin.close();
-        assertThatThrownBy(storage::pin).isInstanceOf(StorageRetired.class);
+        assertThatThrownBy(storage::pin).isInstanceOf(StorageRetiredException.class);
     }
 
     private void assertDataMatchesIndex(long index) throws IOException {
@@ -221,7 +221,7 @@ class StorageTest {
         Files.deleteIfExists(copy);
         copyTo(copy);
         try (var survivor = Storage.open(copy)) {
-            assertThat(survivor.mark().index()).isEqualTo(index);
+            assertThat(survivor.metadata().index()).isEqualTo(index);
             var value = survivor.table("a").get(KEY);
             assertThat(value == null ? "0" : value.utf8()).isEqualTo("" + index);
         }
@@ -233,7 +233,7 @@ class StorageTest {
 
     private void assertDamaged() {
         assertThatThrownBy(() -> Storage.open(file()))
-                .isInstanceOf(StorageFailure.class)
+                .isInstanceOf(StorageException.class)
                 .hasMessageContaining(file().toString())
                 .hasMessageContaining("remove this member from the cluster");
     }

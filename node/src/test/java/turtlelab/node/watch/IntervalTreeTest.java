@@ -17,7 +17,7 @@ class IntervalTreeTest {
     private final Random random = new Random(7);
 
     @Test
-    void itFindsWhatALookAtEveryRangeFinds() {
+    void lookupsMatchALinearScan() {
         var tree = new IntervalTree();
         var ranges = new HashSet<KeyRange>();
         for (int i = 0; i < ROUNDS; i++) {

@@ -7,22 +7,22 @@ import java.util.stream.Collectors;
 /**
  * A set of keywords with values, which must all hold for the same observation.
  */
-public record Clauses(Map<Word, String> values) {
+public record Clauses(Map<CheckKeyword, String> values) {
     /**
  * Returns the value of this keyword, if present.
  */
-    public Optional<String> get(Word word) {
-        return Optional.ofNullable(values.get(word));
+    public Optional<String> get(CheckKeyword keyword) {
+        return Optional.ofNullable(values.get(keyword));
     }
 
     /**
  * Whether all clauses hold for the observation.
  * @param base the lab when the step began, which {@code higher} and {@code new} compare with
  */
-    public boolean hold(Moment moment, Scene base, Names names) {
-        var reading = new Reading(this, moment, base, names);
+    public boolean hold(LessonObservation observation, ObservedLab base, LessonPlaceholders placeholders) {
+        var evaluator = new ConditionEvaluator(this, observation, base, placeholders);
         return values.entrySet().stream()
-                .allMatch(it -> reading.holds(it.getKey(), names.in(it.getValue())));
+                .allMatch(it -> evaluator.holds(it.getKey(), placeholders.expand(it.getValue())));
     }
 
     @Override

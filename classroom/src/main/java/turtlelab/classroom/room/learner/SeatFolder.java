@@ -4,7 +4,7 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import turtlelab.classroom.room.message.PrivateFile;
+import turtlelab.classroom.room.message.PrivateJsonFile;
 
 /**
  * The directory in which a learner's machine stores its room state.
@@ -13,39 +13,39 @@ public record SeatFolder(Path path) {
     /**
  * The time since which the room has been unreachable.
  */
-    record Silence(long since) {}
+    record Unreachable(long since) {}
 
-    public Optional<Membership> membership() {
-        return seat().first(Membership.class);
+    public Optional<RoomMembership> membership() {
+        return seat().first(RoomMembership.class);
     }
 
-    public void take(Membership membership) {
+    public void save(RoomMembership membership) {
         seat().write(List.of(membership));
-        silence().delete();
+        unreachableFile().delete();
     }
 
     /**
  * Returns when the room became unreachable; empty while it responds.
  */
-    public Optional<Instant> silentSince() {
-        return silence().first(Silence.class).map(it -> Instant.ofEpochMilli(it.since()));
+    public Optional<Instant> unreachableSince() {
+        return unreachableFile().first(Unreachable.class).map(it -> Instant.ofEpochMilli(it.since()));
     }
 
-    void noteSilence(Instant now) {
-        if (silentSince().isEmpty() && membership().isPresent()) {
-            silence().write(List.of(new Silence(now.toEpochMilli())));
+    void markUnreachable(Instant now) {
+        if (unreachableSince().isEmpty() && membership().isPresent()) {
+            unreachableFile().write(List.of(new Unreachable(now.toEpochMilli())));
         }
     }
 
-    void noteAnswer() {
-        silence().delete();
+    void markReachable() {
+        unreachableFile().delete();
     }
 
-    private PrivateFile seat() {
-        return new PrivateFile(path.resolve("seat.json"));
+    private PrivateJsonFile seat() {
+        return new PrivateJsonFile(path.resolve("seat.json"));
     }
 
-    private PrivateFile silence() {
-        return new PrivateFile(path.resolve("silence.json"));
+    private PrivateJsonFile unreachableFile() {
+        return new PrivateJsonFile(path.resolve("silence.json"));
     }
 }

@@ -9,7 +9,7 @@ import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import turtlelab.classroom.web.Refusal;
+import turtlelab.classroom.web.WebException;
 
 /**
  * The address of a room, restricted to this machine or the local network.
@@ -18,14 +18,14 @@ public record RoomAddress(InetAddress host, int port) {
     /**
  * The port of an address that names none.
  */
-    public static final int USUAL_PORT = 7380;
+    public static final int DEFAULT_PORT = 7380;
 
     private static final Pattern FORM =
             Pattern.compile("(?:http://)?([\\w.-]+)(?::([0-9]{1,5}))?/?");
 
     public RoomAddress {
         if (!isLocal(host)) {
-            throw new Refusal(
+            throw new WebException(
                     403,
                     "%s is not a local network address: use the teacher's private address"
                             .formatted(host.getHostAddress()));
@@ -36,16 +36,16 @@ public record RoomAddress(InetAddress host, int port) {
      * Reads {@code HOST} or {@code HOST:PORT}. A name is looked up here, once, so that it cannot
      * lead elsewhere later.
      *
-     * @throws Refusal when that is no address, or none of a local network
+     * @throws WebException when that is no address, or none of a local network
      */
     public static RoomAddress parse(String text) {
         var parts = FORM.matcher(text.strip());
         if (!parts.matches()) {
-            throw wrong(text, "use HOST or HOST:PORT, of IPv4");
+            throw invalid(text, "use HOST or HOST:PORT, of IPv4");
         }
-        int port = parts.group(2) == null ? USUAL_PORT : Integer.parseInt(parts.group(2));
+        int port = parts.group(2) == null ? DEFAULT_PORT : Integer.parseInt(parts.group(2));
         if (port > 0xffff) {
-            throw wrong(text, "use a port up to 65535");
+            throw invalid(text, "use a port up to 65535");
         }
         try {
             var found = List.of(InetAddress.getAllByName(parts.group(1)));
@@ -53,7 +53,7 @@ public record RoomAddress(InetAddress host, int port) {
             var numbers = local.orElse(found.getFirst()).getAddress();
             return new RoomAddress(InetAddress.getByAddress(numbers), port);
         } catch (UnknownHostException _) {
-            throw wrong(text, "no such host; use the IP address on the teacher's screen");
+            throw invalid(text, "no such host; use the IP address on the teacher's screen");
         }
     }
 
@@ -73,23 +73,23 @@ public record RoomAddress(InetAddress host, int port) {
             return NetworkInterface.networkInterfaces()
                     .flatMap(RoomAddress::ifUp)
                     .filter(it -> isLocal(it) && !it.isLoopbackAddress())
-                    .map(it -> new RoomAddress(it, USUAL_PORT).toString())
+                    .map(it -> new RoomAddress(it, DEFAULT_PORT).toString())
                     .toList();
         } catch (SocketException _) {
             return List.of();
         }
     }
 
-    private static Stream<InetAddress> ifUp(NetworkInterface card) {
+    private static Stream<InetAddress> ifUp(NetworkInterface nic) {
         try {
-            return card.isUp() ? card.inetAddresses() : Stream.empty();
+            return nic.isUp() ? nic.inetAddresses() : Stream.empty();
         } catch (SocketException _) { // it has gone meanwhile
             return Stream.empty();
         }
     }
 
-    private static Refusal wrong(String text, String cure) {
-        return new Refusal(400, Words.visible(text) + ": " + cure);
+    private static WebException invalid(String text, String fix) {
+        return new WebException(400, RoomText.escape(text) + ": " + fix);
     }
 
     public InetSocketAddress socket() {
@@ -106,6 +106,6 @@ public record RoomAddress(InetAddress host, int port) {
  */
     @Override
     public String toString() {
-        return host.getHostAddress() + (port == USUAL_PORT ? "" : ":" + port);
+        return host.getHostAddress() + (port == DEFAULT_PORT ? "" : ":" + port);
     }
 }

@@ -3,12 +3,12 @@ package turtlelab.classroom.room.teacher;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import turtlelab.classroom.room.message.Carrier;
-import turtlelab.classroom.room.message.PrivateFile;
+import turtlelab.classroom.room.message.RoomTransport;
+import turtlelab.classroom.room.message.PrivateJsonFile;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.message.Wire;
-import turtlelab.classroom.room.roll.Store;
-import turtlelab.classroom.web.Refusal;
+import turtlelab.classroom.room.message.RoomJson;
+import turtlelab.classroom.room.roll.RosterStore;
+import turtlelab.classroom.web.WebException;
 import turtlelab.join.base.Json;
 
 /**
@@ -18,23 +18,23 @@ public record RoomFolder(Path path) {
     /** Where the room listens, and the key that it takes from a terminal. */
     record Open(String address, String key) {}
 
-    public Store store() {
-        return Store.in(roll());
+    public RosterStore store() {
+        return RosterStore.in(roster());
     }
 
-    public PrivateFile roll() {
-        return new PrivateFile(path.resolve("room.jsonl"));
+    public PrivateJsonFile roster() {
+        return new PrivateJsonFile(path.resolve("room.jsonl"));
     }
 
-    PrivateFile open() {
-        return new PrivateFile(path.resolve("open.json"));
+    PrivateJsonFile open() {
+        return new PrivateJsonFile(path.resolve("open.json"));
     }
 
     /** The room as it is now; empty when it is closed. */
-    public Optional<Order.Shown> show() {
+    public Optional<TeacherCommand.Shown> show() {
         try {
-            return give(new Order.Show(), Order.Shown.class);
-        } catch (Refusal _) { // our server was killed, and another one has its port
+            return send(new TeacherCommand.Show(), TeacherCommand.Shown.class);
+        } catch (WebException _) { // our server was killed, and another one has its port
             return Optional.empty();
         }
     }
@@ -42,19 +42,19 @@ public record RoomFolder(Path path) {
     /**
  * Sends a command.
  * @return empty if the room is closed
- * @throws Refusal if the room rejects it
+ * @throws WebException if the room rejects it
  */
-    public <T> Optional<T> give(Order order, Class<T> answer) {
+    public <T> Optional<T> send(TeacherCommand command, Class<T> responseType) {
         return open().first(Open.class)
-                .flatMap(open -> carry(open, order))
-                .map(json -> Wire.read(json, answer));
+                .flatMap(open -> post(open, command))
+                .map(json -> RoomJson.read(json, responseType));
     }
 
-    private static Optional<String> carry(Open open, Order order) {
-        var path = RoomRoutes.TERMINAL + Order.name(order.getClass());
+    private static Optional<String> post(Open open, TeacherCommand command) {
+        var path = RoomRoutes.TERMINAL + TeacherCommand.name(command.getClass());
         try {
-            var carrier = Carrier.to(RoomAddress.parse(open.address()));
-            return Optional.of(carrier.carry(path, open.key(), Json.write(order)));
+            var transport = RoomTransport.to(RoomAddress.parse(open.address()));
+            return Optional.of(transport.post(path, open.key(), Json.write(command)));
         } catch (IOException _) {
             return Optional.empty();
         }

@@ -9,15 +9,15 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
-import turtlelab.classroom.room.message.Carrier;
-import turtlelab.classroom.room.message.Message;
-import turtlelab.classroom.room.message.Notice;
+import turtlelab.classroom.room.message.RoomTransport;
+import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.message.TeacherNotice;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.message.Wire;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.web.Refusal;
-import turtlelab.classroom.web.Routes;
-import turtlelab.classroom.web.Token;
+import turtlelab.classroom.room.message.RoomJson;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.web.WebException;
+import turtlelab.classroom.web.WebRoutes;
+import turtlelab.classroom.web.WebToken;
 import turtlelab.join.base.Json;
 
 /**
@@ -25,27 +25,27 @@ import turtlelab.join.base.Json;
  * @param key the token of the teacher's labctl
  * @param used called for each successful request
  */
-record RoomRoutes(Roll roll, Token key, Runnable used) {
+record RoomRoutes(RoomRoster roster, WebToken key, Runnable used) {
     static final String TERMINAL = "/terminal/";
 
-    void enterIn(Routes routes) {
-        answer(routes, Message.Join.class, this::join);
-        answer(routes, Message.Listen.class, this::listen);
-        take(routes, Message.At.class, roll::at);
-        take(routes, Message.Help.class, roll::help);
-        take(routes, Message.Leave.class, roll::leave);
-        for (var kind : Order.KINDS) {
-            var name = Order.name(kind);
-            routes.change("/order/" + name, local((body, http) -> order(kind, body, http)));
+    void register(WebRoutes routes) {
+        respond(routes, SeatMessage.Join.class, this::join);
+        respond(routes, SeatMessage.Listen.class, this::listen);
+        accept(routes, SeatMessage.At.class, roster::report);
+        accept(routes, SeatMessage.Help.class, roster::help);
+        accept(routes, SeatMessage.Leave.class, roster::leave);
+        for (var kind : TeacherCommand.KINDS) {
+            var name = TeacherCommand.name(kind);
+            routes.change("/order/" + name, localOnly((body, http) -> execute(kind, body, http)));
             routes.call(
                     TERMINAL + name,
-                    2 * Message.MOST_BYTES,
-                    local((body, http) -> order(kind, body, withKey(http))));
+                    2 * SeatMessage.MAX_BYTES,
+                    localOnly((body, http) -> execute(kind, body, withKey(http))));
         }
     }
 
-    private <M extends Message> void take(Routes routes, Class<M> kind, BiConsumer<String, M> to) {
-        answer(
+    private <M extends SeatMessage> void accept(WebRoutes routes, Class<M> kind, BiConsumer<String, M> to) {
+        respond(
                 routes,
                 kind,
                 (message, http) -> {
@@ -54,35 +54,35 @@ record RoomRoutes(Roll roll, Token key, Runnable used) {
                 });
     }
 
-    private <M extends Message> void answer(
-            Routes routes, Class<M> kind, BiFunction<M, Context, Object> answer) {
+    private <M extends SeatMessage> void respond(
+            WebRoutes routes, Class<M> kind, BiFunction<M, Context, Object> respond) {
         routes.call(
-                Message.path(kind),
-                Message.MOST_BYTES,
-                local((body, http) -> answer.apply(Wire.read(body, kind), http)));
+                SeatMessage.path(kind),
+                SeatMessage.MAX_BYTES,
+                localOnly((body, http) -> respond.apply(RoomJson.read(body, kind), http)));
     }
 
-    private Object join(Message.Join join, Context http) {
-        return roll.join(caller(http), token(http), join);
+    private Object join(SeatMessage.Join join, Context http) {
+        return roster.join(caller(http), token(http), join);
     }
 
-    private Object listen(Message.Listen listen, Context http) {
-        return new Notice.Batch(
-                roll.listen(token(http), listen)
+    private Object listen(SeatMessage.Listen listen, Context http) {
+        return new TeacherNotice.Batch(
+                roster.listen(token(http), listen)
                         .completeOnTimeout(
-                                List.of(), Carrier.LONG_POLL.toMillis(), TimeUnit.MILLISECONDS)
+                                List.of(), RoomTransport.LONG_POLL.toMillis(), TimeUnit.MILLISECONDS)
                         .join());
     }
 
-    private Object order(Class<? extends Order> kind, JsonNode body, Context http) {
+    private Object execute(Class<? extends TeacherCommand> kind, JsonNode body, Context http) {
         var request = http.req();
         var address = new RoomAddress(literal(request.getLocalAddr()), request.getLocalPort());
-        return Wire.read(body, kind).carryOut(roll, address.toString());
+        return RoomJson.read(body, kind).execute(roster, address.toString());
     }
 
     private Context withKey(Context http) {
-        if (!key.is(token(http))) {
-            throw new Refusal(401, "this is for the teacher: run it where `room serve` runs");
+        if (!key.matches(token(http))) {
+            throw new WebException(401, "this is for the teacher: run it where `room serve` runs");
         }
         return http;
     }
@@ -90,12 +90,12 @@ record RoomRoutes(Roll roll, Token key, Runnable used) {
     /**
  * Checks the caller's address, since a router may forward outside traffic to a local port.
  */
-    private Routes.Change local(BiFunction<JsonNode, Context, Object> answer) {
+    private WebRoutes.JsonHandler localOnly(BiFunction<JsonNode, Context, Object> respond) {
         return (body, http) -> {
             if (!RoomAddress.isLocal(caller(http))) {
-                throw new Refusal(403, "a room serves its local network only: join that first");
+                throw new WebException(403, "a room serves its local network only: join that first");
             }
-            var json = Json.write(answer.apply(body, http));
+            var json = Json.write(respond.apply(body, http));
             used.run();
             http.contentType("application/json; charset=utf-8").result(json);
         };

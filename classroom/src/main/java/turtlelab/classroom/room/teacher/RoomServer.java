@@ -8,50 +8,50 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.web.Site;
-import turtlelab.classroom.web.Token;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.web.PageServer;
+import turtlelab.classroom.web.WebToken;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Reason;
+import turtlelab.join.base.IoErrors;
 
 /** An open room: one port for the learners, the teacher's page and the teacher's terminal. */
 public final class RoomServer implements AutoCloseable {
-    private static final Duration BETWEEN_WRITES = Duration.ofSeconds(2);
-    private static final Duration DESERTED = Duration.ofHours(1);
+    private static final Duration SAVE_INTERVAL = Duration.ofSeconds(2);
+    private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
 
-    private final Roll roll;
+    private final RoomRoster roster;
     private final RoomFolder folder;
     private final Clock time;
-    private final Token key = Token.fresh();
-    private final Site site;
+    private final WebToken key = WebToken.generate();
+    private final PageServer server;
     private final RoomAddress address;
     private volatile long lastUsed;
 
-    private RoomServer(RoomAddress where, Roll roll, RoomFolder folder, Clock time)
+    private RoomServer(RoomAddress where, RoomRoster roster, RoomFolder folder, Clock time)
             throws IOException {
-        this.roll = roll;
+        this.roster = roster;
         this.folder = folder;
         this.time = time;
         lastUsed = time.nanos();
-        var routes = new RoomRoutes(roll, key, () -> lastUsed = time.nanos());
-        site = Site.start(where.socket(), "room", routes::enterIn);
-        address = new RoomAddress(where.host(), site.origin().getPort());
+        var routes = new RoomRoutes(roster, key, () -> lastUsed = time.nanos());
+        server = PageServer.start(where.socket(), "room", routes::register);
+        address = new RoomAddress(where.host(), server.origin().getPort());
     }
 
     /**
  * Starts listening; port 0 picks a free one.
  * @throws IOException if it cannot listen; the message names the fix
  */
-    public static RoomServer open(RoomAddress where, Roll roll, RoomFolder folder, Clock time)
+    public static RoomServer open(RoomAddress where, RoomRoster roster, RoomFolder folder, Clock time)
             throws IOException {
-        var room = new RoomServer(where, roll, folder, time);
+        var room = new RoomServer(where, roster, folder, time);
         try {
-            roll.keep();
+            roster.save();
             var open = new RoomFolder.Open(room.address.toString(), room.key.text());
             folder.open().write(List.of(open));
             return room;
         } catch (UncheckedIOException e) {
-            room.site.close();
+            room.server.close();
             throw e;
         }
     }
@@ -62,26 +62,26 @@ public final class RoomServer implements AutoCloseable {
 
     /** The teacher's page, with its token. */
     public URI page() {
-        return site.address();
+        return server.address();
     }
 
     /**
  * Saves the roster periodically, until there has been no request for an hour.
  * @param warning called when saving starts to fail; the room stays open
  */
-    public void stayWhileUsed(Consumer<String> warning) throws InterruptedException {
+    public void runUntilIdle(Consumer<String> warning) throws InterruptedException {
         boolean isStored = true;
-        while (time.since(lastUsed).compareTo(DESERTED) < 0) {
-            time.pause(BETWEEN_WRITES);
+        while (time.since(lastUsed).compareTo(IDLE_TIMEOUT) < 0) {
+            time.pause(SAVE_INTERVAL);
             try {
-                roll.keep();
+                roster.save();
                 isStored = true;
             } catch (UncheckedIOException e) {
                 if (isStored) {
                     var cause = Objects.requireNonNull(e.getCause());
                     warning.accept(
                             "cannot write %s (%s): a restart would lose the seats"
-                                    .formatted(folder.roll().path(), Reason.of(cause)));
+                                    .formatted(folder.roster().path(), IoErrors.describe(cause)));
                 }
                 isStored = false;
             }
@@ -91,9 +91,9 @@ public final class RoomServer implements AutoCloseable {
     /** Closes the port. The seats stay in the store, and come back to a room that opens again. */
     @Override
     public void close() {
-        roll.releaseListeners();
-        site.close();
+        roster.releaseListeners();
+        server.close();
         folder.open().delete();
-        roll.keep();
+        roster.save();
     }
 }

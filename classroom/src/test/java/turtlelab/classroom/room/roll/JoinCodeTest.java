@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.net.InetAddress;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import turtlelab.classroom.web.Refusal;
+import turtlelab.classroom.web.WebException;
 
 class JoinCodeTest {
     private final JoinCode code = new JoinCode("K7M-2QX");
@@ -16,10 +16,10 @@ class JoinCodeTest {
 
     private int status(int caller, String given, long now) {
         try {
-            code.pass(caller(caller), given, now);
+            code.verify(caller(caller), given, now);
             return 200;
-        } catch (Refusal refusal) {
-            return refusal.status();
+        } catch (WebException webException) {
+            return webException.status();
         }
     }
 

@@ -25,24 +25,24 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.classroom.room.learner.Line;
-import turtlelab.classroom.room.message.Carrier;
-import turtlelab.classroom.room.message.Message;
-import turtlelab.classroom.room.message.Notice;
+import turtlelab.classroom.room.learner.SeatClient;
+import turtlelab.classroom.room.message.RoomTransport;
+import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.classroom.room.message.TeacherNotice;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.room.roll.Row;
-import turtlelab.join.base.HandClock;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.roll.RosterRow;
+import turtlelab.join.base.RecordingClock;
 import turtlelab.join.base.Json;
 
 /** Real seats and a real server, on loopback. */
 @Timeout(120)
 class RoomServerTest {
-    private static final Message.At AT = new Message.At("quorum", 2, false, 1, 0, 30, "1");
+    private static final SeatMessage.At AT = new SeatMessage.At("quorum", 2, false, 1, 0, 30, "1");
 
-    private final HandClock time = new HandClock();
+    private final RecordingClock time = new RecordingClock();
     private RoomFolder folder;
-    private Roll roll;
+    private RoomRoster roomRoster;
     private RoomServer server;
 
     @BeforeEach
@@ -52,8 +52,8 @@ class RoomServerTest {
     }
 
     private void openAt(RoomAddress where) throws IOException {
-        roll = new Roll(folder.store(), Map.of(), InstantSource.system(), new SecureRandom());
-        server = RoomServer.open(where, roll, folder, time);
+        roomRoster = new RoomRoster(folder.store(), Map.of(), InstantSource.system(), new SecureRandom());
+        server = RoomServer.open(where, roomRoster, folder, time);
     }
 
     @AfterEach
@@ -61,13 +61,13 @@ class RoomServerTest {
         server.close();
     }
 
-    private Line join(String name) throws IOException {
-        var carrier = Carrier.to(server.address());
-        var ticket = new Line(carrier, "").join(new Message.Join(roll.code(), name));
-        return new Line(carrier, ticket.token());
+    private SeatClient join(String name) throws IOException {
+        var roomTransport = RoomTransport.to(server.address());
+        var ticket = new SeatClient(roomTransport, "").join(new SeatMessage.Join(roomRoster.code(), name));
+        return new SeatClient(roomTransport, ticket.token());
     }
 
-    private static List<Notice> next(Line seat) throws IOException {
+    private static List<TeacherNotice> next(SeatClient seat) throws IOException {
         var notices = seat.listen(0);
         return notices.isEmpty() ? next(seat) : notices;
     }
@@ -75,27 +75,27 @@ class RoomServerTest {
     @Test
     void fiftySeatsReportAndAllHearTheTeacher() throws Exception {
         var seated = new CountDownLatch(50);
-        var heard = new ArrayList<Future<List<Notice>>>();
+        var heard = new ArrayList<Future<List<TeacherNotice>>>();
         try (var seats = Executors.newVirtualThreadPerTaskExecutor()) {
             for (int i = 0; i < 50; i++) {
                 var name = "learner " + i;
                 heard.add(seats.submit(() -> attend(name, seated)));
             }
             assertThat(seated.await(100, TimeUnit.SECONDS)).isTrue();
-            assertThat(folder.give(new Order.Say(Roll.EVERYBODY, "Break."), Order.Done.class))
-                    .contains(new Order.Done(50));
+            assertThat(folder.send(new TeacherCommand.Say(RoomRoster.EVERYBODY, "Break."), TeacherCommand.Done.class))
+                    .contains(new TeacherCommand.Done(50));
         }
         assertThat(heard).allMatch(it -> it.resultNow().getFirst().text().equals("Break."));
         var rows = folder.show().orElseThrow().seats();
         assertThat(rows).hasSize(50).allMatch(it -> it.step() == 2);
-        assertThat(rows).extracting(Row::name).doesNotHaveDuplicates();
+        assertThat(rows).extracting(RosterRow::name).doesNotHaveDuplicates();
     }
 
-    private List<Notice> attend(String name, CountDownLatch seated) throws IOException {
-        Line seat;
+    private List<TeacherNotice> attend(String name, CountDownLatch seated) throws IOException {
+        SeatClient seat;
         try {
             seat = join(name);
-            seat.tell(AT);
+            seat.send(AT);
         } finally {
             seated.countDown();
         }
@@ -106,18 +106,18 @@ class RoomServerTest {
     void aSeatKeepsItsRowWhenTheRoomWasGoneAndIsBack() throws IOException {
         join("Ada");
         var bob = join("Bob");
-        roll.say(2, "before");
+        roomRoster.say(2, "before");
         long last = next(bob).getLast().number();
         server.close();
-        assertThatThrownBy(() -> bob.tell(AT)).isInstanceOf(IOException.class);
+        assertThatThrownBy(() -> bob.send(AT)).isInstanceOf(IOException.class);
         assertThat(folder.show()).isEmpty();
 
         openAt(server.address());
-        bob.tell(AT);
-        roll.say(2, "after");
-        assertThat(bob.listen(last)).extracting(Notice::text).containsExactly("after");
-        assertThat(roll.rows())
-                .extracting(Row::seat, Row::name, Row::step)
+        bob.send(AT);
+        roomRoster.say(2, "after");
+        assertThat(bob.listen(last)).extracting(TeacherNotice::text).containsExactly("after");
+        assertThat(roomRoster.rows())
+                .extracting(RosterRow::seat, RosterRow::name, RosterRow::step)
                 .containsExactlyInAnyOrder(tuple(1, "Ada", 0), tuple(2, "Bob", 2));
     }
 
@@ -126,7 +126,7 @@ class RoomServerTest {
         var seat = join("Ada").token();
         var page = server.page().getFragment().replace("token=", "");
         var own = server.address().url();
-        var say = Json.write(new Order.Say(1, "hello"));
+        var say = Json.write(new TeacherCommand.Say(1, "hello"));
         var at = Json.write(AT);
 
         assertThat(status("/order/say", own, page, say)).isEqualTo(200);
@@ -135,12 +135,12 @@ class RoomServerTest {
         assertThat(status("/order/say", "null", page, say)).isEqualTo(403);
         assertThat(status("/terminal/show", "", seat, "{}")).isEqualTo(401);
         assertThat(status("/seat/at", own, seat, at)).isEqualTo(403);
-        assertThat(status("/seat/at", "", page, at)).isEqualTo(Message.UNSEATED);
+        assertThat(status("/seat/at", "", page, at)).isEqualTo(SeatMessage.SEAT_GONE);
         assertThat(status("/seat/at", "", seat, at + " ".repeat(4096))).isEqualTo(413);
         assertThat(status("/seat/at", "", seat, at.replace("30", "-30"))).isEqualTo(400);
         assertThat(status("/seat/join", "", "none", "{\"code\":\"\",\"name\":\"\"}"))
                 .isEqualTo(403);
-        assertThat(roll.rows()).extracting(Row::step).containsExactly(0);
+        assertThat(roomRoster.rows()).extracting(RosterRow::step).containsExactly(0);
     }
 
     private int status(String path, String origin, String token, String json) throws Exception {
@@ -163,8 +163,8 @@ class RoomServerTest {
         time.pause(Duration.ofMinutes(59));
         join("Ada");
         time.pause(Duration.ofMinutes(60).minusSeconds(4));
-        server.stayWhileUsed(_ -> {});
+        server.runUntilIdle(_ -> {});
         assertThat(time.since(0)).isEqualTo(Duration.ofMinutes(119));
-        assertThat(folder.roll().path()).content().contains("Ada");
+        assertThat(folder.roster().path()).content().contains("Ada");
     }
 }

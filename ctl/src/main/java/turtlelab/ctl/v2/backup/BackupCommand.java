@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.v2.call.Call;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.v2.call.V2Invocation;
 
 /**
  * {@code backup}: copies a stopped turtled's data dir without the member identity, so that it cannot be started as that member by mistake. {@code turtled --force-new-cluster} starts the copy as a new cluster.
@@ -26,19 +26,19 @@ public final class BackupCommand {
     private static final String LOCK = "lock";
     private static final List<String> NOT_COPIED = List.of(LOCK, "identity", "wal");
 
-    private final Call call;
+    private final V2Invocation v2Invocation;
 
-    public BackupCommand(Call call) {
-        this.call = call;
+    public BackupCommand(V2Invocation v2Invocation) {
+        this.v2Invocation = v2Invocation;
     }
 
     /**
      * Copies.
      *
-     * @throws CtlFailure when the node runs, or a file cannot be read or written
+     * @throws CtlException when the node runs, or a file cannot be read or written
      */
     public void run() {
-        var data = Path.of(call.flags().text("data-dir", "")).resolve("member");
+        var data = Path.of(v2Invocation.flags().text("data-dir", "")).resolve("member");
         var backup = required("backup-dir").resolve("member");
         if (!Files.isDirectory(data)) {
             throw failed("there is no data dir at " + data + ": name one by --data-dir");
@@ -58,7 +58,7 @@ public final class BackupCommand {
         } catch (IOException | UncheckedIOException e) {
             throw failed(String.valueOf(e));
         }
-        call.streams()
+        v2Invocation.streams()
                 .err()
                 .println(
                         "start it once with: turtled --force-new-cluster --data-dir "
@@ -66,7 +66,7 @@ public final class BackupCommand {
     }
 
     private Path required(String flag) {
-        var text = call.flags().text(flag, "");
+        var text = v2Invocation.flags().text(flag, "");
         if (text.isEmpty()) {
             throw failed("name a directory by --" + flag);
         }
@@ -74,7 +74,7 @@ public final class BackupCommand {
     }
 
     private Path wal(String flag, Path member) {
-        @Nullable String given = call.flags().text(flag).orElse(null);
+        @Nullable String given = v2Invocation.flags().text(flag).orElse(null);
         return given == null ? member.resolve("wal") : Path.of(given);
     }
 
@@ -116,7 +116,7 @@ public final class BackupCommand {
         }
     }
 
-    private static CtlFailure failed(String why) {
-        return new CtlFailure(FAILED, "Error: " + why);
+    private static CtlException failed(String why) {
+        return new CtlException(FAILED, "Error: " + why);
     }
 }

@@ -2,10 +2,10 @@ package turtlelab.ctl.v2.call;
 
 import java.util.List;
 import turtlelab.ctl.flag.FlagSpec;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.GlobalFlags;
-import turtlelab.ctl.setting.Setting;
-import turtlelab.ctl.wire.SrvRecords;
+import turtlelab.ctl.setting.CtlContext;
+import turtlelab.ctl.wire.SrvDiscoveryFlags;
 
 /** The flags that every v2 command takes, and their {@code ETCDCTL_*} variables. */
 public final class V2Flags {
@@ -36,8 +36,8 @@ public final class V2Flags {
                     FlagSpec.duration(TIMEOUT, "timeout of each request (2s)"),
                     FlagSpec.duration(TOTAL_TIMEOUT, "timeout of the whole command (5s)"),
                     FlagSpec.text(USERNAME, "user, or user:password").or('u'),
-                    SrvRecords.domain('D'),
-                    SrvRecords.plainToo(),
+                    SrvDiscoveryFlags.domain('D'),
+                    SrvDiscoveryFlags.insecure(),
                     FlagSpec.text(CERT_FILE, "client certificate file"),
                     FlagSpec.text(KEY_FILE, "client key file"),
                     FlagSpec.text(CA_FILE, "CA file for verifying servers"),
@@ -49,7 +49,7 @@ public final class V2Flags {
                     ENDPOINT,
                     PEERS,
                     USERNAME,
-                    SrvRecords.DOMAIN,
+                    SrvDiscoveryFlags.DOMAIN,
                     CERT_FILE,
                     KEY_FILE,
                     CA_FILE);
@@ -57,15 +57,15 @@ public final class V2Flags {
     private V2Flags() {}
 
     /** Takes from the environment what the command line did not give. */
-    public static void addEnvironment(Flags flags, Setting setting) {
+    public static void addEnvironment(ParsedFlags flags, CtlContext context) {
         for (var name : IN_THE_ENVIRONMENT) {
-            var value = setting.environment().getOrDefault(GlobalFlags.variable(name), "");
+            var value = context.environment().getOrDefault(GlobalFlags.variable(name), "");
             if (!value.isEmpty()) {
                 flags.putIfAbsent(name, value);
             }
         }
-        GlobalFlags.fallBack(flags, setting.certificates(), CERT_FILE, KEY_FILE, CA_FILE);
-        GlobalFlags.fallBack(flags, setting.patience(), TIMEOUT);
-        GlobalFlags.fallBack(flags, setting.patience(), TOTAL_TIMEOUT);
+        GlobalFlags.fallBack(flags, context.certificates(), CERT_FILE, KEY_FILE, CA_FILE);
+        GlobalFlags.fallBack(flags, context.timeout(), TIMEOUT);
+        GlobalFlags.fallBack(flags, context.timeout(), TOTAL_TIMEOUT);
     }
 }

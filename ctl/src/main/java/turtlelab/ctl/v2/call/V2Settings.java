@@ -8,23 +8,23 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
-import turtlelab.ctl.client.Whereabouts;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.client.EndpointResolver;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.flag.GlobalFlags;
-import turtlelab.ctl.wire.SrvRecords;
-import turtlelab.ctl.wire.Wire;
+import turtlelab.ctl.wire.SrvDiscoveryFlags;
+import turtlelab.ctl.wire.HttpTransport;
 import turtlelab.join.base.Deadline;
 import turtlelab.join.base.SocketUrl;
 import turtlelab.join.base.UrlAuthority;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.join.tls.UnusableFile;
+import turtlelab.join.tls.TlsFileException;
 
 /**
  * The connection settings, read from flags merged with the environment.
  */
-record V2Settings(Flags flags) {
+record V2Settings(ParsedFlags flags) {
 
     private static final String DEFAULT_ENDPOINTS = "http://127.0.0.1:2379,http://127.0.0.1:4001";
     private static final Duration TIMEOUT = Duration.ofSeconds(2);
@@ -33,19 +33,19 @@ record V2Settings(Flags flags) {
     /**
  * Creates the client; {@code --debug} prints its requests.
  */
-    Cluster cluster(Wire wire, Optional<Deadline> deadline, PrintStream err) {
+    V2ClusterClient cluster(HttpTransport transport, Optional<Deadline> deadline, PrintStream err) {
         var known = endpoints();
-        var whereabouts = new Whereabouts(known, () -> anew(known));
-        return new Cluster(wire, whereabouts, deadline, isDebug() ? err::println : _ -> {});
+        var resolver = new EndpointResolver(known, () -> resolveAgain(known));
+        return new V2ClusterClient(transport, resolver, deadline, isDebug() ? err::println : _ -> {});
     }
 
     /**
  * Keeps the known endpoints if DNS is unreachable too.
  */
-    private List<String> anew(List<String> known) {
+    private List<String> resolveAgain(List<String> known) {
         try {
             return endpoints();
-        } catch (CtlFailure _) {
+        } catch (CtlException _) {
             return known;
         }
     }
@@ -53,9 +53,9 @@ record V2Settings(Flags flags) {
     /**
  * Creates the transport, prompting for a missing password.
  */
-    Wire wire(UnaryOperator<String> password) {
+    HttpTransport transport(UnaryOperator<String> password) {
 
-        return new Wire(flags.duration(V2Flags.TIMEOUT, TIMEOUT), credentials(password), tls());
+        return new HttpTransport(flags.duration(V2Flags.TIMEOUT, TIMEOUT), credentials(password), tls());
     }
 
     Duration totalTimeout() {
@@ -69,8 +69,8 @@ record V2Settings(Flags flags) {
                             flags.text(V2Flags.KEY_FILE, ""),
                             flags.text(V2Flags.CA_FILE, ""))
                     .read();
-        } catch (UnusableFile e) {
-            throw new CtlFailure(1, String.valueOf(e.getMessage()));
+        } catch (TlsFileException e) {
+            throw new CtlException(1, String.valueOf(e.getMessage()));
         }
     }
 
@@ -84,7 +84,7 @@ record V2Settings(Flags flags) {
 
     private List<String> endpoints() {
         var given =
-                SrvRecords.endpoints(flags)
+                SrvDiscoveryFlags.endpoints(flags)
                         .map(it -> String.join(",", it))
                         .or(() -> given(GlobalFlags.ENDPOINTS))
                         .or(() -> given(V2Flags.ENDPOINT))
@@ -106,15 +106,15 @@ record V2Settings(Flags flags) {
         try {
             var uri = new URI(url);
             if (UrlAuthority.of(uri).host().isEmpty()) {
-                throw new CtlFailure(1, "endpoint \"%s\" names no host".formatted(text));
+                throw new CtlException(1, "endpoint \"%s\" names no host".formatted(text));
             }
-            if (!"http".equals(uri.getScheme()) && !Tls.isWantedBy(url)) {
-                throw new CtlFailure(1, "endpoint \"%s\": use http:// or https://".formatted(text));
+            if (!"http".equals(uri.getScheme()) && !Tls.isHttps(url)) {
+                throw new CtlException(1, "endpoint \"%s\": use http:// or https://".formatted(text));
             }
             var path = uri.getRawPath().replaceFirst("/+$", "");
             return uri.getScheme() + "://" + uri.getRawAuthority() + path;
         } catch (URISyntaxException e) {
-            throw new CtlFailure(1, "parse \"%s\": %s".formatted(text, e.getReason()));
+            throw new CtlException(1, "parse \"%s\": %s".formatted(text, e.getReason()));
         }
     }
 

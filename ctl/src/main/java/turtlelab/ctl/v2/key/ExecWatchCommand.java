@@ -3,10 +3,10 @@ package turtlelab.ctl.v2.key;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.process.Child;
-import turtlelab.ctl.process.CtrlCEndsWell;
-import turtlelab.ctl.v2.call.Call;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.process.ChildCommand;
+import turtlelab.ctl.process.ExitZeroOnSignal;
+import turtlelab.ctl.v2.call.V2Invocation;
 
 /**
  * {@code exec-watch KEY COMMAND}: runs the command at every change, which it finds in its
@@ -16,25 +16,25 @@ public final class ExecWatchCommand {
 
     private static final int FAILED = 1;
 
-    private final Call call;
+    private final V2Invocation v2Invocation;
 
-    public ExecWatchCommand(Call call) {
-        this.call = call;
+    public ExecWatchCommand(V2Invocation v2Invocation) {
+        this.v2Invocation = v2Invocation;
     }
 
     /** Watches until interrupted. */
     public void run() throws InterruptedException {
-        call.cluster();
+        v2Invocation.cluster();
         var command = command();
         if (command.isEmpty()) {
-            throw new CtlFailure(FAILED, "Error:  key and command to exec required");
+            throw new CtlException(FAILED, "Error:  key and command to exec required");
         }
-        var changes = new Changes(call, call.words().getFirst());
-        try (var _ = new CtrlCEndsWell()) {
+        var watch = new V2ResumingWatch(v2Invocation, v2Invocation.args().getFirst());
+        try (var _ = new ExitZeroOnSignal()) {
             while (true) {
-                var change = changes.next();
+                var change = watch.next();
                 if (change.node().isDir()) {
-                    call.streams().err().printf("Ignored dir %s change%n", change.node().key());
+                    v2Invocation.streams().err().printf("Ignored dir %s change%n", change.node().key());
                 } else {
                     run(command, change);
                 }
@@ -46,21 +46,21 @@ public final class ExecWatchCommand {
  * Returns the arguments after the key and an optional {@code --}.
  */
     private List<String> command() {
-        var rest = call.words().stream().skip(1).toList();
+        var rest = v2Invocation.args().stream().skip(1).toList();
         return !rest.isEmpty() && rest.getFirst().equals("--")
                 ? rest.subList(1, rest.size())
                 : rest;
     }
 
-    private void run(List<String> words, KeyEvent change) {
+    private void run(List<String> args, V2KeyEvent change) {
         try {
-            new Child(words, environment(change)).exitStatus(call.streams());
+            new ChildCommand(args, environment(change)).exitStatus(v2Invocation.streams());
         } catch (IOException e) {
-            throw new CtlFailure(FAILED, String.valueOf(e.getMessage()));
+            throw new CtlException(FAILED, String.valueOf(e.getMessage()));
         }
     }
 
-    private static Map<String, String> environment(KeyEvent change) {
+    private static Map<String, String> environment(V2KeyEvent change) {
         return Map.of(
                 "ETCD_WATCH_ACTION", change.action(),
                 "ETCD_WATCH_KEY", change.node().key(),

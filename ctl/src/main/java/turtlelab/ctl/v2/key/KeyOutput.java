@@ -19,7 +19,7 @@ final class KeyOutput {
         return form.equals("simple");
     }
 
-    void write(KeyEvent event) {
+    void write(V2KeyEvent event) {
         switch (form) {
             case "simple" -> {
                 if (event.isDelete()) writeValueBefore(event);
@@ -31,11 +31,11 @@ final class KeyOutput {
         }
     }
 
-    private void writeValueBefore(KeyEvent event) {
+    private void writeValueBefore(V2KeyEvent event) {
         event.before().ifPresent(it -> out.println("PrevNode.Value: " + it.value()));
     }
 
-    private void writeExtended(KeyEvent event) {
+    private void writeExtended(V2KeyEvent event) {
         out.println("Key: " + event.node().key());
         out.println("Created-Index: " + event.node().createdIndex());
         out.println("Modified-Index: " + event.node().modifiedIndex());

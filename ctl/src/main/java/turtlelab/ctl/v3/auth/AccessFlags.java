@@ -1,57 +1,57 @@
 package turtlelab.ctl.v3.auth;
 
 import java.util.Optional;
-import turtlelab.ctl.client.Access;
-import turtlelab.ctl.client.Login;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.ctl.setting.Prompt;
-import turtlelab.ctl.v3.Failures;
+import turtlelab.ctl.client.CtlCredentials;
+import turtlelab.ctl.client.LoginInterceptor;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.ctl.setting.PasswordPrompt;
+import turtlelab.ctl.v3.CtlErrors;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.join.tls.Trust;
-import turtlelab.join.tls.UnusableFile;
+import turtlelab.join.tls.CaTrustManager;
+import turtlelab.join.tls.TlsFileException;
 
 /**
  * A reader of the TLS and user flags.
  */
-public record AccessFlags(Flags flags) {
+public record AccessFlags(ParsedFlags flags) {
     /**
  * Returns the cluster's credentials, prompting for a missing password.
  */
-    public Access access(Prompt prompt) {
+    public CtlCredentials access(PasswordPrompt prompt) {
         return access("", login("", prompt));
     }
 
     /**
  * Returns the credentials for a mirror's destination.
  */
-    public Access toDestination(Prompt prompt) {
+    public CtlCredentials toDestination(PasswordPrompt prompt) {
         return access("dest-", login("dest-", prompt));
     }
 
-    private Access access(String prefix, Optional<Login> login) {
+    private CtlCredentials access(String prefix, Optional<LoginInterceptor> login) {
         var files =
                 new TlsFiles(file(prefix + "cert"), file(prefix + "key"), file(prefix + "cacert"));
         boolean prefersTls =
                 !files.equals(TlsFiles.NONE) || !flags.isOn(prefix + "insecure-transport", true);
         try {
             var trust =
-                    files.trust(
-                            flags.isOn(prefix + "insecure-skip-tls-verify"), Trust.Objection.NONE);
-            return new Access(new Tls(files.papers(), trust), prefersTls, login);
-        } catch (UnusableFile e) {
-            throw Failures.badArguments(String.valueOf(e.getMessage()));
+                    files.trustManager(
+                            flags.isOn(prefix + "insecure-skip-tls-verify"), CaTrustManager.ChainPolicy.NONE);
+            return new CtlCredentials(new Tls(files.identity(), trust), prefersTls, login);
+        } catch (TlsFileException e) {
+            throw CtlErrors.badArguments(String.valueOf(e.getMessage()));
         }
     }
 
     private String file(String flag) {
         if (flags.text(flag).filter(String::isEmpty).isPresent()) {
-            throw Failures.badArguments("empty string is passed to --" + flag + " option");
+            throw CtlErrors.badArguments("empty string is passed to --" + flag + " option");
         }
         return flags.text(flag, "");
     }
 
-    private Optional<Login> login(String prefix, Prompt prompt) {
+    private Optional<LoginInterceptor> login(String prefix, PasswordPrompt prompt) {
         var user = flags.text(prefix + "user", "");
         var password = flags.text(prefix + "password", "");
         if (!user.isEmpty() && password.isEmpty()) {
@@ -62,6 +62,6 @@ public record AccessFlags(Flags flags) {
         }
         return user.isEmpty() || password.isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Login(user, password));
+                : Optional.of(new LoginInterceptor(user, password));
     }
 }

@@ -11,16 +11,16 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.function.DoubleSupplier;
 import java.util.random.RandomGenerator;
-import turtlelab.ctl.client.CallFailed;
-import turtlelab.ctl.client.Clusters;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.client.GrpcCallException;
+import turtlelab.ctl.client.GrpcClusterFactory;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.print.GoText;
-import turtlelab.ctl.process.OrderlyEnd;
-import turtlelab.ctl.v3.Failures;
-import turtlelab.ctl.v3.KeyRange;
+import turtlelab.ctl.process.GracefulExit;
+import turtlelab.ctl.v3.CtlErrors;
+import turtlelab.ctl.v3.CtlKeyRange;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * {@code check perf} and {@code check datascale}: they write under an empty prefix, report, and delete their keys, even if interrupted.
@@ -30,26 +30,26 @@ public final class CheckCommands {
     private static final int HAS_KEYS = 3;
     private static final double MEGABYTE = 1024.0 * 1024;
 
-    private final Clusters clusters;
-    private final Streams streams;
+    private final GrpcClusterFactory clusterFactory;
+    private final StdStreams streams;
     private final Clock time;
     private final ResidentMemory memory;
 
-    public CheckCommands(Clusters clusters, Streams streams, Clock time) {
-        this.clusters = clusters;
+    public CheckCommands(GrpcClusterFactory clusterFactory, StdStreams streams, Clock time) {
+        this.clusterFactory = clusterFactory;
         this.streams = streams;
         this.time = time;
-        this.memory = new ResidentMemory(streams.out(), clusters.access());
+        this.memory = new ResidentMemory(streams.out(), clusterFactory.ctlCredentials());
     }
 
     /**
  * Checks that the cluster sustains a write rate.
  */
-    public void perf(Flags flags) throws CallFailed, InterruptedException {
-        perf(flags, Load.ofRate(flags.text("load", "s")));
+    public void perf(ParsedFlags flags) throws GrpcCallException, InterruptedException {
+        perf(flags, PerfLoad.ofRate(flags.text("load", "s")));
     }
 
-    void perf(Flags flags, Load load) throws CallFailed, InterruptedException {
+    void perf(ParsedFlags flags, PerfLoad load) throws GrpcCallException, InterruptedException {
         var prefix = flags.text("prefix", "/etcdctl-check-perf/");
         refuseKeys(prefix);
         streams.err()
@@ -57,27 +57,27 @@ public final class CheckCommands {
                         "%d clients write, %d times a second altogether, for %d s"
                                 .formatted(
                                         load.clients(), load.limit(), load.length().toSeconds()));
-        OrderlyEnd.of(
+        GracefulExit.run(
                 streams.err(),
                 () -> {
                     long start = time.nanos();
-                    var sizes = new Crowd.Sizes(prefix, 256, 1024);
-                    var tally = write(flags, load, sizes, () -> 0).tally();
-                    new Verdict(streams.out())
-                            .of(tally, load, Duration.ofNanos(time.nanos() - start));
+                    var sizes = new PerfLoadGenerator.Sizes(prefix, 256, 1024);
+                    var stats = write(flags, load, sizes, () -> 0).stats();
+                    new PerfReport(streams.out())
+                            .print(stats, load, Duration.ofNanos(time.nanos() - start));
                 });
     }
 
     /**
  * Measures the first endpoint's memory use for a number of keys.
  */
-    public void datascale(Flags flags, String endpoint) throws CallFailed, InterruptedException {
-        datascale(flags, endpoint, Load.ofScale(flags.text("load", "s")));
+    public void datascale(ParsedFlags flags, String endpoint) throws GrpcCallException, InterruptedException {
+        datascale(flags, endpoint, PerfLoad.ofScale(flags.text("load", "s")));
     }
 
-    void datascale(Flags flags, String endpoint, Load load)
-            throws CallFailed, InterruptedException {
-        var sizes = new Crowd.Sizes(flags.text("prefix", "/etcdctl-check-datascale/"), 512, 512);
+    void datascale(ParsedFlags flags, String endpoint, PerfLoad load)
+            throws GrpcCallException, InterruptedException {
+        var sizes = new PerfLoadGenerator.Sizes(flags.text("prefix", "/etcdctl-check-datascale/"), 512, 512);
         refuseKeys(sizes.prefix());
         double before = memory.of(endpoint, "before");
         streams.out()
@@ -86,13 +86,13 @@ public final class CheckCommands {
                                         + " %d bytes per key-value, %d concurrent clients].")
                                 .formatted(
                                         load.limit(), sizes.key() + sizes.value(), load.clients()));
-        OrderlyEnd.of(
+        GracefulExit.run(
                 streams.err(),
                 () -> {
                     var written = write(flags, load, sizes, () -> memory.of(endpoint, "after"));
-                    new Verdict(streams.out()).tellErrors(written.tally());
-                    if (!written.tally().errors().isEmpty()) {
-                        throw new CtlFailure(Failures.FAILED, "");
+                    new PerfReport(streams.out()).printErrors(written.stats());
+                    if (!written.stats().errors().isEmpty()) {
+                        throw new CtlException(CtlErrors.FAILED, "");
                     }
                     streams.out()
                             .println(
@@ -103,18 +103,18 @@ public final class CheckCommands {
                 });
     }
 
-    private void refuseKeys(String prefix) throws CallFailed {
-        var range = KeyRange.prefix(ByteString.copyFromUtf8(prefix));
+    private void refuseKeys(String prefix) throws GrpcCallException {
+        var range = CtlKeyRange.prefix(ByteString.copyFromUtf8(prefix));
         var request =
                 RangeRequest.newBuilder()
                         .setKey(range.from())
                         .setRangeEnd(range.end())
                         .setLimit(1)
                         .build();
-        try (var cluster = clusters.limited()) {
+        try (var cluster = clusterFactory.withTimeout()) {
             var found = cluster.read(channel -> KVGrpc.newBlockingStub(channel).range(request));
             if (found.getKvsCount() > 0) {
-                throw new CtlFailure(
+                throw new CtlException(
                         HAS_KEYS,
                         "Error: prefix %s has keys. Delete with etcdctl del --prefix %s first"
                                 .formatted(GoText.quoted(prefix), prefix));
@@ -125,14 +125,14 @@ public final class CheckCommands {
     /**
  * The write statistics, and the memory use after the last write.
  */
-    private record Written(Tally tally, double memory) {}
+    private record Written(PerfStats stats, double memory) {}
 
-    private Written write(Flags flags, Load load, Crowd.Sizes sizes, DoubleSupplier memoryThen)
-            throws CallFailed, InterruptedException {
+    private Written write(ParsedFlags flags, PerfLoad load, PerfLoadGenerator.Sizes sizes, DoubleSupplier memoryThen)
+            throws GrpcCallException, InterruptedException {
         var random = RandomGenerator.getDefault();
         try {
-            var tally = new Crowd(clusters, time, random, sizes).write(load);
-            return new Written(tally, memoryThen.getAsDouble());
+            var stats = new PerfLoadGenerator(clusterFactory, time, random, sizes).write(load);
+            return new Written(stats, memoryThen.getAsDouble());
         } finally {
             boolean wasInterrupted = Thread.interrupted();
             clean(flags, sizes.prefix());
@@ -140,10 +140,10 @@ public final class CheckCommands {
         }
     }
 
-    private void clean(Flags flags, String prefix) throws CallFailed {
-        var range = KeyRange.prefix(ByteString.copyFromUtf8(prefix));
+    private void clean(ParsedFlags flags, String prefix) throws GrpcCallException {
+        var range = CtlKeyRange.prefix(ByteString.copyFromUtf8(prefix));
         var delete = DeleteRangeRequest.newBuilder().setKey(range.from()).setRangeEnd(range.end());
-        try (var cluster = clusters.patient()) {
+        try (var cluster = clusterFactory.withoutTimeout()) {
             long revision =
                     cluster.write(
                                     channel ->
@@ -162,7 +162,7 @@ public final class CheckCommands {
             for (var endpoint : cluster.endpoints()) {
                 if (!flags.isOn("auto-defrag")) break;
                 streams.out().println("Defragmenting " + GoText.quoted(endpoint));
-                cluster.askOnly(
+                cluster.callEndpoint(
                         endpoint,
                         channel ->
                                 MaintenanceGrpc.newBlockingStub(channel)

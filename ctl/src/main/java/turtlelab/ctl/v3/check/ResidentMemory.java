@@ -4,20 +4,20 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import turtlelab.ctl.client.Access;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.v3.Failures;
-import turtlelab.ctl.wire.NoReply;
-import turtlelab.ctl.wire.Request;
-import turtlelab.ctl.wire.Wire;
+import turtlelab.ctl.client.CtlCredentials;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.v3.CtlErrors;
+import turtlelab.ctl.wire.NoReplyException;
+import turtlelab.ctl.wire.V2HttpRequest;
+import turtlelab.ctl.wire.HttpTransport;
 
 /**
  * A reader of a node's resident memory from its metrics.
  */
-record ResidentMemory(PrintStream out, Access access) {
+record ResidentMemory(PrintStream out, CtlCredentials ctlCredentials) {
 
-    private static final Duration LIMIT = Duration.ofSeconds(10);
-    private static final Pattern FIGURE =
+    private static final Duration TIMEOUT = Duration.ofSeconds(10);
+    private static final Pattern METRIC =
             Pattern.compile("(?m)^process_resident_memory_bytes ([\\d.eE+]+)$");
 
     /**
@@ -25,17 +25,17 @@ record ResidentMemory(PrintStream out, Access access) {
  * @param when named in the error message
  */
     double of(String endpoint, String when) {
-        var wire = new Wire(LIMIT, Optional.empty(), access.tls());
+        var transport = new HttpTransport(TIMEOUT, Optional.empty(), ctlCredentials.tls());
         try {
-            var figure =
-                    FIGURE.matcher(wire.ask(access.url(endpoint), Request.get("/metrics")).body());
-            if (figure.find()) return Double.parseDouble(figure.group(1));
-        } catch (NoReply e) {
+            var metric =
+                    METRIC.matcher(transport.execute(ctlCredentials.url(endpoint), V2HttpRequest.get("/metrics")).body());
+            if (metric.find()) return Double.parseDouble(metric.group(1));
+        } catch (NoReplyException e) {
             out.println("fetch error: " + e.text());
         }
         out.println(
                 "FAIL: Could not read process_resident_memory_bytes %s the put operations."
                         .formatted(when));
-        throw new CtlFailure(Failures.FAILED, "");
+        throw new CtlException(CtlErrors.FAILED, "");
     }
 }

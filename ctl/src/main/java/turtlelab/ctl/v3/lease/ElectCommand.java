@@ -7,13 +7,13 @@ import io.etcd.jetcd.api.LeaderRequest;
 import io.etcd.jetcd.api.RangeResponse;
 import io.grpc.Channel;
 import java.io.PrintStream;
-import turtlelab.ctl.client.CallFailed;
-import turtlelab.ctl.client.Clusters;
+import turtlelab.ctl.client.GrpcCallException;
+import turtlelab.ctl.client.GrpcClusterFactory;
 import turtlelab.ctl.display.Display;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.ctl.process.OrderlyEnd;
-import turtlelab.ctl.v3.Failures;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.ctl.process.GracefulExit;
+import turtlelab.ctl.v3.CtlErrors;
 import turtlelab.join.base.Clock;
 
 /**
@@ -23,45 +23,45 @@ public final class ElectCommand {
 
     private static final long TTL_SECONDS = 60;
 
-    private final Clusters clusters;
+    private final GrpcClusterFactory clusterFactory;
     private final Display display;
     private final Clock time;
 
-    public ElectCommand(Clusters clusters, Display display, Clock time) {
-        this.clusters = clusters;
+    public ElectCommand(GrpcClusterFactory clusterFactory, Display display, Clock time) {
+        this.clusterFactory = clusterFactory;
         this.display = display;
         this.time = time;
     }
 
-    public void run(Flags flags, PrintStream err) throws CallFailed, InterruptedException {
-        var words = flags.words();
-        if (words.isEmpty() || words.size() > 2) {
-            throw Failures.badArguments(
+    public void run(ParsedFlags flags, PrintStream err) throws GrpcCallException, InterruptedException {
+        var args = flags.args();
+        if (args.isEmpty() || args.size() > 2) {
+            throw CtlErrors.badArguments(
                     "elect takes one election name argument and an optional proposal argument");
         }
         boolean listens = flags.isOn("listen");
-        if (listens && words.size() > 1) {
-            throw Failures.badArguments("proposal given but -l is set");
+        if (listens && args.size() > 1) {
+            throw CtlErrors.badArguments("proposal given but -l is set");
         }
-        if (!listens && words.size() < 2) {
-            throw Failures.badArguments("no proposal argument but -l not set");
+        if (!listens && args.size() < 2) {
+            throw CtlErrors.badArguments("no proposal argument but -l not set");
         }
-        var name = ByteString.copyFromUtf8(words.getFirst());
-        OrderlyEnd.of(
+        var name = ByteString.copyFromUtf8(args.getFirst());
+        GracefulExit.run(
                 err,
                 () -> {
                     if (listens) {
                         observe(name);
                     } else {
-                        campaign(name, ByteString.copyFromUtf8(words.get(1)));
+                        campaign(name, ByteString.copyFromUtf8(args.get(1)));
                     }
                 });
     }
 
     private void campaign(ByteString name, ByteString proposal)
-            throws CallFailed, InterruptedException {
+            throws GrpcCallException, InterruptedException {
         for (boolean isDone = false; !isDone; ) {
-            try (var session = Session.open(clusters::limited, time, TTL_SECONDS)) {
+            try (var session = CtlSession.open(clusterFactory::withTimeout, time, TTL_SECONDS)) {
                 isDone = campaignAndHold(session, name, proposal);
             }
         }
@@ -70,8 +70,8 @@ public final class ElectCommand {
     /**
  * Returns false if it must be retried with a new session.
  */
-    private boolean campaignAndHold(Session session, ByteString name, ByteString proposal)
-            throws CallFailed {
+    private boolean campaignAndHold(CtlSession session, ByteString name, ByteString proposal)
+            throws GrpcCallException {
         var request =
                 CampaignRequest.newBuilder()
                         .setName(name)
@@ -79,28 +79,28 @@ public final class ElectCommand {
                         .setValue(proposal)
                         .build();
         var won =
-                Waiting.call(
-                        clusters,
+                SessionCalls.call(
+                        clusterFactory,
                         channel -> ElectionGrpc.newBlockingStub(channel).campaign(request));
         if (won.isEmpty()) {
             return false;
         }
-        display.get(Waiting.get(clusters, won.get().getLeader().getKey()));
-        Waiting.hold(session, "Error: elect: session expired");
+        display.get(SessionCalls.get(clusterFactory, won.get().getLeader().getKey()));
+        SessionCalls.hold(session, "Error: elect: session expired");
         return true;
     }
 
     /**
  * Prints each leader from now on, failing over between members.
  */
-    private void observe(ByteString name) throws CallFailed {
+    private void observe(ByteString name) throws GrpcCallException {
         var request = LeaderRequest.newBuilder().setName(name).build();
         while (true) {
             try {
-                if (Waiting.call(clusters, channel -> show(channel, request)).isPresent()) {
-                    throw new CtlFailure(Failures.FAILED, "Error: elect: observer lost");
+                if (SessionCalls.call(clusterFactory, channel -> show(channel, request)).isPresent()) {
+                    throw new CtlException(CtlErrors.FAILED, "Error: elect: observer lost");
                 }
-            } catch (CtlFailure e) {
+            } catch (CtlException e) {
                 if (e.text().endsWith("context canceled")) {
                     return;
                 }

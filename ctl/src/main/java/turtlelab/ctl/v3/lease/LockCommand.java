@@ -5,16 +5,16 @@ import io.etcd.jetcd.api.lock.LockGrpc;
 import io.etcd.jetcd.api.lock.LockRequest;
 import java.util.List;
 import java.util.Map;
-import turtlelab.ctl.client.CallFailed;
-import turtlelab.ctl.client.Clusters;
+import turtlelab.ctl.client.GrpcCallException;
+import turtlelab.ctl.client.GrpcClusterFactory;
 import turtlelab.ctl.display.Display;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.ctl.process.Child;
-import turtlelab.ctl.process.OrderlyEnd;
-import turtlelab.ctl.v3.Failures;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.ctl.process.ChildCommand;
+import turtlelab.ctl.process.GracefulExit;
+import turtlelab.ctl.v3.CtlErrors;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * {@code lock}: acquires a lock and holds it until a signal arrives or a command exits. The server does the queueing; this client keeps the lock's lease alive.
@@ -23,30 +23,30 @@ public final class LockCommand {
 
     private static final long TTL_SECONDS = 10;
 
-    private final Clusters clusters;
-    private final Streams streams;
+    private final GrpcClusterFactory clusterFactory;
+    private final StdStreams streams;
     private final Clock time;
 
-    public LockCommand(Clusters clusters, Streams streams, Clock time) {
-        this.clusters = clusters;
+    public LockCommand(GrpcClusterFactory clusterFactory, StdStreams streams, Clock time) {
+        this.clusterFactory = clusterFactory;
         this.streams = streams;
         this.time = time;
     }
 
-    public void run(Flags flags, Display display) throws CallFailed, InterruptedException {
-        var words = flags.words();
-        if (words.isEmpty()) {
-            throw Failures.badArguments(
+    public void run(ParsedFlags flags, Display display) throws GrpcCallException, InterruptedException {
+        var args = flags.args();
+        if (args.isEmpty()) {
+            throw CtlErrors.badArguments(
                     "lock takes a lock name argument and an optional command to execute");
         }
-        var name = ByteString.copyFromUtf8(words.getFirst());
-        var command = words.subList(1, words.size());
+        var name = ByteString.copyFromUtf8(args.getFirst());
+        var command = args.subList(1, args.size());
         long ttl = flags.number("ttl", TTL_SECONDS);
-        OrderlyEnd.of(
+        GracefulExit.run(
                 streams.err(),
                 () -> {
                     for (boolean isDone = false; !isDone; ) {
-                        try (var session = Session.open(clusters::limited, time, ttl)) {
+                        try (var session = CtlSession.open(clusterFactory::withTimeout, time, ttl)) {
                             isDone = lockAndHold(session, name, command, display);
                         }
                     }
@@ -57,11 +57,11 @@ public final class LockCommand {
  * Returns false if it must be retried with a new session.
  */
     private boolean lockAndHold(
-            Session session, ByteString name, List<String> command, Display display)
-            throws CallFailed, InterruptedException {
+            CtlSession session, ByteString name, List<String> command, Display display)
+            throws GrpcCallException, InterruptedException {
         var request = LockRequest.newBuilder().setName(name).setLease(session.lease()).build();
         var lock =
-                Waiting.call(clusters, channel -> LockGrpc.newBlockingStub(channel).lock(request));
+                SessionCalls.call(clusterFactory, channel -> LockGrpc.newBlockingStub(channel).lock(request));
         if (lock.isEmpty()) {
             return false;
         }
@@ -70,20 +70,20 @@ public final class LockCommand {
             run(command, key.toStringUtf8(), lock.get().getHeader().getRevision());
             return true;
         }
-        var pair = Waiting.get(clusters, key);
+        var pair = SessionCalls.get(clusterFactory, key);
         if (pair.getKvsCount() == 0) {
-            throw new CtlFailure(Failures.FAILED, "Error: lock lost on init");
+            throw new CtlException(CtlErrors.FAILED, "Error: lock lost on init");
         }
         display.get(pair);
-        Waiting.hold(session, "Error: session expired");
+        SessionCalls.hold(session, "Error: session expired");
         return true;
     }
 
     private void run(List<String> command, String key, long revision) {
         var environment = Map.of("ETCD_LOCK_KEY", key, "ETCD_LOCK_REV", String.valueOf(revision));
-        var failure = new Child(command, environment).run(streams);
+        var failure = new ChildCommand(command, environment).run(streams);
         if (!failure.isEmpty()) {
-            throw new CtlFailure(Failures.FAILED, "Error: " + failure);
+            throw new CtlException(CtlErrors.FAILED, "Error: " + failure);
         }
     }
 }

@@ -10,61 +10,61 @@ import io.etcd.jetcd.api.KVGrpc;
 import io.etcd.jetcd.api.MaintenanceGrpc;
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.ctl.client.CallFailed;
+import turtlelab.ctl.client.GrpcCallException;
 import turtlelab.ctl.client.GrpcCluster;
 import turtlelab.ctl.display.Display;
 import turtlelab.ctl.display.EndpointHash;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.ctl.v3.Failures;
-import turtlelab.join.base.Streams;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.ctl.v3.CtlErrors;
+import turtlelab.join.base.StdStreams;
 
 /** {@code compaction}, {@code alarm}, {@code defrag} and {@code endpoint hashkv}. */
 public final class MaintenanceCommands {
     private final GrpcCluster cluster;
     private final Display display;
-    private final Streams streams;
+    private final StdStreams streams;
 
-    public MaintenanceCommands(GrpcCluster cluster, Display display, Streams streams) {
+    public MaintenanceCommands(GrpcCluster cluster, Display display, StdStreams streams) {
         this.cluster = cluster;
         this.display = display;
         this.streams = streams;
     }
 
-    public void compact(Flags flags) throws CallFailed {
-        if (flags.words().size() != 1) {
-            throw Failures.badArguments("compaction command needs 1 argument");
+    public void compact(ParsedFlags flags) throws GrpcCallException {
+        if (flags.args().size() != 1) {
+            throw CtlErrors.badArguments("compaction command needs 1 argument");
         }
-        var word = flags.words().getFirst();
+        var arg = flags.args().getFirst();
         var request =
                 CompactionRequest.newBuilder()
-                        .setRevision(revision(word))
+                        .setRevision(revision(arg))
                         .setPhysical(flags.isOn("physical"))
                         .build();
         cluster.write(channel -> KVGrpc.newBlockingStub(channel).compact(request));
         streams.out().println("compacted revision " + request.getRevision());
     }
 
-    private static long revision(String word) {
+    private static long revision(String arg) {
         try {
-            return Long.parseLong(word);
+            return Long.parseLong(arg);
         } catch (NumberFormatException _) {
-            throw new CtlFailure(
-                    Failures.FAILED,
-                    "Error: strconv.ParseInt: parsing \"" + word + "\": invalid syntax");
+            throw new CtlException(
+                    CtlErrors.FAILED,
+                    "Error: strconv.ParseInt: parsing \"" + arg + "\": invalid syntax");
         }
     }
 
-    public void listAlarms(Flags flags) throws CallFailed {
-        if (!flags.words().isEmpty()) {
-            throw Failures.badArguments("alarm list command accepts no arguments");
+    public void listAlarms(ParsedFlags flags) throws GrpcCallException {
+        if (!flags.args().isEmpty()) {
+            throw CtlErrors.badArguments("alarm list command accepts no arguments");
         }
         display.alarms(alarms());
     }
 
-    public void disarm(Flags flags) throws CallFailed {
-        if (!flags.words().isEmpty()) {
-            throw Failures.badArguments("alarm disarm command accepts no arguments");
+    public void disarm(ParsedFlags flags) throws GrpcCallException {
+        if (!flags.args().isEmpty()) {
+            throw CtlErrors.badArguments("alarm disarm command accepts no arguments");
         }
         var disarmed = AlarmResponse.newBuilder();
         for (var alarm : alarms().getAlarmsList()) {
@@ -73,12 +73,12 @@ public final class MaintenanceCommands {
         display.alarms(disarmed.build());
     }
 
-    private AlarmResponse alarms() throws CallFailed {
-        return ask(AlarmRequest.getDefaultInstance());
+    private AlarmResponse alarms() throws GrpcCallException {
+        return send(AlarmRequest.getDefaultInstance());
     }
 
-    private AlarmResponse disarm(AlarmMember alarm) throws CallFailed {
-        return ask(
+    private AlarmResponse disarm(AlarmMember alarm) throws GrpcCallException {
+        return send(
                 AlarmRequest.newBuilder()
                         .setAction(AlarmRequest.AlarmAction.DEACTIVATE)
                         .setMemberID(alarm.getMemberID())
@@ -86,7 +86,7 @@ public final class MaintenanceCommands {
                         .build());
     }
 
-    private AlarmResponse ask(AlarmRequest request) throws CallFailed {
+    private AlarmResponse send(AlarmRequest request) throws GrpcCallException {
         return cluster.read(channel -> MaintenanceGrpc.newBlockingStub(channel).alarm(request));
     }
 
@@ -97,32 +97,32 @@ public final class MaintenanceCommands {
         boolean failed = false;
         for (var endpoint : endpoints) {
             try {
-                cluster.askOnly(
+                cluster.callEndpoint(
                         endpoint,
                         channel ->
                                 MaintenanceGrpc.newBlockingStub(channel)
                                         .defragment(DefragmentRequest.getDefaultInstance()));
                 streams.out().println("Finished defragmenting etcd member[" + endpoint + "]");
-            } catch (CallFailed e) {
+            } catch (GrpcCallException e) {
                 failed = true;
                 streams.err()
                         .println(
                                 "Failed to defragment etcd member[%s] (%s)%s"
                                         .formatted(
                                                 endpoint,
-                                                Failures.text(e),
-                                                Failures.cause(e, cluster)));
+                                                CtlErrors.text(e),
+                                                CtlErrors.cause(e, cluster)));
             }
         }
         if (failed) {
-            throw new CtlFailure(Failures.FAILED, "");
+            throw new CtlException(CtlErrors.FAILED, "");
         }
     }
 
     /**
  * Calls each endpoint individually.
  */
-    public void hashes(Flags flags, List<String> endpoints) {
+    public void hashes(ParsedFlags flags, List<String> endpoints) {
         var request = HashKVRequest.newBuilder().setRevision(flags.number("rev", 0)).build();
         var found = new ArrayList<EndpointHash>();
         var error = "";
@@ -131,22 +131,22 @@ public final class MaintenanceCommands {
                 found.add(
                         new EndpointHash(
                                 endpoint,
-                                cluster.askOnly(
+                                cluster.callEndpoint(
                                         endpoint,
                                         channel ->
                                                 MaintenanceGrpc.newBlockingStub(channel)
                                                         .hashKV(request))));
-            } catch (CallFailed e) {
-                error = Failures.text(e);
+            } catch (GrpcCallException e) {
+                error = CtlErrors.text(e);
                 streams.err()
                         .println(
                                 "Failed to get the hash of endpoint %s (%s)%s"
-                                        .formatted(endpoint, error, Failures.cause(e, cluster)));
+                                        .formatted(endpoint, error, CtlErrors.cause(e, cluster)));
             }
         }
         display.hashes(found);
         if (!error.isEmpty()) {
-            throw new CtlFailure(Failures.FAILED, "Error: " + error);
+            throw new CtlException(CtlErrors.FAILED, "Error: " + error);
         }
     }
 }

@@ -21,7 +21,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Set;
-import turtlelab.ctl.client.CallFailed;
+import turtlelab.ctl.client.GrpcCallException;
 import turtlelab.ctl.client.GrpcCluster;
 
 /**
@@ -36,7 +36,7 @@ final class SnapshotDownload {
 
     private SnapshotDownload() {}
 
-    static void to(Path target, GrpcCluster cluster) throws CallFailed, IOException {
+    static void to(Path target, GrpcCluster cluster) throws GrpcCallException, IOException {
         var part = target.resolveSibling(target.getFileName() + ".part");
         var ownerOnly =
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
@@ -69,7 +69,7 @@ final class SnapshotDownload {
     }
 
     private static void receive(FileChannel file, GrpcCluster cluster)
-            throws CallFailed, IOException {
+            throws GrpcCallException, IOException {
         var digest = sha256();
         var last =
                 cluster.read(
@@ -87,11 +87,11 @@ final class SnapshotDownload {
  * Writes all chunks and returns the last, which is the checksum of the others.
  */
     private static ByteString write(
-            Iterator<SnapshotResponse> pieces, FileChannel file, MessageDigest digest) {
+            Iterator<SnapshotResponse> chunks, FileChannel file, MessageDigest digest) {
         var last = ByteString.EMPTY;
-        while (pieces.hasNext()) {
+        while (chunks.hasNext()) {
             digest.update(last.asReadOnlyByteBuffer());
-            last = pieces.next().getBlob();
+            last = chunks.next().getBlob();
             try {
                 for (var bytes = last.asReadOnlyByteBuffer(); bytes.hasRemaining(); ) {
                     file.write(bytes);

@@ -16,13 +16,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import turtlelab.ctl.client.CallFailed;
-import turtlelab.ctl.client.Clusters;
+import turtlelab.ctl.client.GrpcCallException;
+import turtlelab.ctl.client.GrpcClusterFactory;
 import turtlelab.ctl.client.GrpcCluster;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.ctl.v3.Failures;
-import turtlelab.ctl.v3.KeyRange;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.ctl.v3.CtlErrors;
+import turtlelab.ctl.v3.CtlKeyRange;
 import turtlelab.join.base.Clock;
 
 /**
@@ -35,12 +35,12 @@ public final class MirrorCommand {
     /**
  * The limit of operations in a transaction.
  */
-    private static final int MOST = 128;
+    private static final int MAX_TXN_OPS = 128;
 
-    private static final Duration TELLING = Duration.ofSeconds(30);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(30);
 
-    private final Clusters source;
-    private final Function<String, Clusters> opener;
+    private final GrpcClusterFactory source;
+    private final Function<String, GrpcClusterFactory> opener;
     private final PrintStream out;
     private final Clock time;
     private final AtomicLong copied = new AtomicLong();
@@ -51,7 +51,7 @@ public final class MirrorCommand {
  * @param out periodically receives the number of copied changes
  */
     public MirrorCommand(
-            Clusters source, Function<String, Clusters> opener, PrintStream out, Clock time) {
+            GrpcClusterFactory source, Function<String, GrpcClusterFactory> opener, PrintStream out, Clock time) {
         this.source = source;
         this.opener = opener;
         this.out = out;
@@ -59,30 +59,30 @@ public final class MirrorCommand {
     }
 
     /** Mirrors. */
-    public void run(Flags flags) throws CallFailed, InterruptedException {
-        if (flags.words().size() != 1) {
-            throw Failures.badArguments("make-mirror takes one destination argument");
+    public void run(ParsedFlags flags) throws GrpcCallException, InterruptedException {
+        if (flags.args().size() != 1) {
+            throw CtlErrors.badArguments("make-mirror takes one destination argument");
         }
-        var teller = Thread.ofVirtual().name("mirror-progress").start(this::tell);
-        try (var destination = opener.apply(flags.words().getFirst()).limited()) {
+        var reporter = Thread.ofVirtual().name("mirror-progress").start(this::reportProgress);
+        try (var destination = opener.apply(flags.args().getFirst()).withTimeout()) {
             var copy = Copy.of(flags, destination);
             long first = flags.number("rev", 0);
             long revision = first > 1 ? first - 1 : copyAll(copy);
-            new Following(
+            new ResumingWatch(
                             source,
                             time,
-                            Wanted.changes(copy.range(), revision),
-                            (answer, whyEnded) -> follow(copy, answer, whyEnded))
+                            WatchOptions.changes(copy.range(), revision),
+                            (response, cancelReason) -> follow(copy, response, cancelReason))
                     .run();
         } finally {
-            teller.interrupt();
+            reporter.interrupt();
         }
     }
 
-    private void tell() {
+    private void reportProgress() {
         try {
             while (true) {
-                time.pause(TELLING);
+                time.pause(REPORT_INTERVAL);
                 out.println(copied.get());
             }
         } catch (InterruptedException _) { // the mirror has stopped
@@ -91,14 +91,14 @@ public final class MirrorCommand {
     }
 
     /** Copies what is there, in pages of one revision, which it returns. */
-    private long copyAll(Copy copy) throws CallFailed {
+    private long copyAll(Copy copy) throws GrpcCallException {
         var range = copy.range();
         var request = RangeRequest.newBuilder().setKey(range.from()).setRangeEnd(range.end());
         request.setLimit(PAGE);
-        try (var cluster = source.patient()) {
+        try (var cluster = source.withoutTimeout()) {
             while (true) {
-                var asked = request.build();
-                var page = cluster.read(channel -> KVGrpc.newBlockingStub(channel).range(asked));
+                var pageRequest = request.build();
+                var page = cluster.read(channel -> KVGrpc.newBlockingStub(channel).range(pageRequest));
                 for (var pair : page.getKvsList()) {
                     copy.put(pair);
                     copied.incrementAndGet();
@@ -115,41 +115,41 @@ public final class MirrorCommand {
         }
     }
 
-    private void follow(Copy copy, WatchResponse answer, String whyEnded) {
-        if (!whyEnded.isEmpty()) {
-            throw new CtlFailure(Failures.FAILED, "Error: " + whyEnded);
+    private void follow(Copy copy, WatchResponse response, String cancelReason) {
+        if (!cancelReason.isEmpty()) {
+            throw new CtlException(CtlErrors.FAILED, "Error: " + cancelReason);
         }
         try {
-            copy.repeat(answer.getEventsList());
-            copied.addAndGet(answer.getEventsCount());
-        } catch (CallFailed e) {
-            throw Failures.of(e, copy.destination());
+            copy.replay(response.getEventsList());
+            copied.addAndGet(response.getEventsCount());
+        } catch (GrpcCallException e) {
+            throw CtlErrors.of(e, copy.destination());
         }
     }
 
     /** Where keys go, and under which names. */
-    private record Copy(ByteString prefix, ByteString instead, GrpcCluster destination) {
+    private record Copy(ByteString prefix, ByteString destPrefix, GrpcCluster destination) {
 
-        static Copy of(Flags flags, GrpcCluster destination) {
+        static Copy of(ParsedFlags flags, GrpcCluster destination) {
             var prefix = flags.text("prefix", "");
-            var instead = flags.text("dest-prefix", "");
+            var destPrefix = flags.text("dest-prefix", "");
             boolean isCut = flags.isOn("no-dest-prefix");
-            if (isCut && !instead.isEmpty()) {
-                throw Failures.badArguments(
+            if (isCut && !destPrefix.isEmpty()) {
+                throw CtlErrors.badArguments(
                         "`--dest-prefix` and `--no-dest-prefix` cannot be set at the same time,"
                                 + " choose one");
             }
-            var kept = instead.isEmpty() && !isCut ? prefix : instead;
+            var kept = destPrefix.isEmpty() && !isCut ? prefix : destPrefix;
             return new Copy(
                     ByteString.copyFromUtf8(prefix), ByteString.copyFromUtf8(kept), destination);
         }
 
-        KeyRange range() {
-            return KeyRange.prefix(prefix);
+        CtlKeyRange range() {
+            return CtlKeyRange.prefix(prefix);
         }
 
         private ByteString renamed(ByteString key) {
-            return instead.concat(key.substring(prefix.size()));
+            return destPrefix.concat(key.substring(prefix.size()));
         }
 
         private PutRequest request(KeyValue pair) {
@@ -159,7 +159,7 @@ public final class MirrorCommand {
                     .build();
         }
 
-        void put(KeyValue pair) throws CallFailed {
+        void put(KeyValue pair) throws GrpcCallException {
             var request = request(pair);
             destination.write(channel -> KVGrpc.newBlockingStub(channel).put(request));
         }
@@ -167,20 +167,20 @@ public final class MirrorCommand {
         /**
  * Replays events, one transaction per revision unless that exceeds the limit.
  */
-        void repeat(List<Event> events) throws CallFailed {
-            var together = new ArrayList<RequestOp>();
+        void replay(List<Event> events) throws GrpcCallException {
+            var batch = new ArrayList<RequestOp>();
             long revision = 0;
             for (var event : events) {
                 boolean isNew = event.getKv().getModRevision() != revision;
-                if (!together.isEmpty() && (isNew || together.size() == MOST)) {
-                    commit(together);
-                    together.clear();
+                if (!batch.isEmpty() && (isNew || batch.size() == MAX_TXN_OPS)) {
+                    commit(batch);
+                    batch.clear();
                 }
                 revision = event.getKv().getModRevision();
-                together.add(operation(event));
+                batch.add(operation(event));
             }
-            if (!together.isEmpty()) {
-                commit(together);
+            if (!batch.isEmpty()) {
+                commit(batch);
             }
         }
 
@@ -193,7 +193,7 @@ public final class MirrorCommand {
             return RequestOp.newBuilder().setRequestPut(request(pair)).build();
         }
 
-        private void commit(List<RequestOp> operations) throws CallFailed {
+        private void commit(List<RequestOp> operations) throws GrpcCallException {
             var txn = TxnRequest.newBuilder().addAllSuccess(operations).build();
             destination.write(channel -> KVGrpc.newBlockingStub(channel).txn(txn));
         }

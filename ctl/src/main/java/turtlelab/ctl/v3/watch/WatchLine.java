@@ -4,17 +4,17 @@ import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
-import turtlelab.ctl.v3.Failures;
-import turtlelab.ctl.v3.KeyRange;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
+import turtlelab.ctl.v3.CtlErrors;
+import turtlelab.ctl.v3.CtlKeyRange;
 
 /**
  * A parsed {@code watch} command line.
  * @param keys a key and an optional range end
  * @param command run for each event; empty for none
  */
-record WatchLine(List<String> keys, Flags flags, List<String> command) {
+record WatchLine(List<String> keys, ParsedFlags flags, List<String> command) {
 
     private static final String KEY = "ETCDCTL_WATCH_KEY";
     private static final String END = "ETCDCTL_WATCH_RANGE_END";
@@ -23,10 +23,10 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
     /**
  * Thrown for a line without a valid key range.
  */
-    static final class NothingToWatch extends Exception {
+    static final class InvalidWatchException extends Exception {
         private static final long serialVersionUID = 1;
 
-        NothingToWatch(String text) {
+        InvalidWatchException(String text) {
             super(text);
         }
     }
@@ -35,17 +35,17 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
  * Parses a line.
  * @param flags the flags and arguments before the separator
  * @param rest the separator and what follows it; empty without one
- * @throws CtlFailure if arguments are missing or conflict with the environment
+ * @throws CtlException if arguments are missing or conflict with the environment
  */
-    static WatchLine of(Flags flags, List<String> rest, Map<String, String> environment) {
+    static WatchLine of(ParsedFlags flags, List<String> rest, Map<String, String> environment) {
         if (rest.size() == 1) {
-            throw Failures.badArguments(BAD_NUMBER + " (found separator --, but no commands)");
+            throw CtlErrors.badArguments(BAD_NUMBER + " (found separator --, but no commands)");
         }
         var keys = new ArrayList<>(keysOf(environment));
-        if (!keys.isEmpty() && !flags.words().isEmpty()) {
-            throw Failures.badArguments(BAD_NUMBER + " (found conflicting environment key)");
+        if (!keys.isEmpty() && !flags.args().isEmpty()) {
+            throw CtlErrors.badArguments(BAD_NUMBER + " (found conflicting environment key)");
         }
-        keys.addAll(flags.words());
+        keys.addAll(flags.args());
         return new WatchLine(
                 List.copyOf(keys), flags, rest.isEmpty() ? rest : rest.subList(1, rest.size()));
     }
@@ -55,7 +55,7 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
         var key = environment.getOrDefault(KEY, "");
         var end = environment.getOrDefault(END, "");
         if (key.isEmpty() && !end.isEmpty()) {
-            throw Failures.badArguments("%s is empty but got %s=\"%s\"".formatted(KEY, END, end));
+            throw CtlErrors.badArguments("%s is empty but got %s=\"%s\"".formatted(KEY, END, end));
         }
         if (key.isEmpty()) {
             return List.of();
@@ -65,33 +65,33 @@ record WatchLine(List<String> keys, Flags flags, List<String> command) {
 
     /**
  * Returns the watch options.
- * @throws NothingToWatch if they are invalid, which does not end an interactive session
+ * @throws InvalidWatchException if they are invalid, which does not end an interactive session
  */
-    Wanted wanted() throws NothingToWatch {
-        return new Wanted(
+    WatchOptions options() throws InvalidWatchException {
+        return new WatchOptions(
                 range(),
                 flags.number("rev", 0),
                 flags.isOn("prev-kv"),
                 flags.isOn("progress-notify"));
     }
 
-    private KeyRange range() throws NothingToWatch {
+    private CtlKeyRange range() throws InvalidWatchException {
         if (keys.isEmpty()) {
-            throw new NothingToWatch(BAD_NUMBER);
+            throw new InvalidWatchException(BAD_NUMBER);
         }
         boolean isPrefix = flags.isOn("prefix");
         boolean isFrom = flags.isOn("from-key");
         boolean hasEnd = keys.size() == 2;
         if (hasEnd && isPrefix) {
-            throw new NothingToWatch("`range_end` and `--prefix` are mutually exclusive");
+            throw new InvalidWatchException("`range_end` and `--prefix` are mutually exclusive");
         }
         if (isFrom && (hasEnd || isPrefix)) {
-            throw new NothingToWatch(
+            throw new InvalidWatchException(
                     "`--from-key` excludes %s".formatted(hasEnd ? "`range_end`" : "`--prefix`"));
         }
         var key = ByteString.copyFromUtf8(keys.getFirst());
-        if (isPrefix) return KeyRange.prefix(key);
-        if (isFrom) return KeyRange.from(key);
-        return new KeyRange(key, hasEnd ? ByteString.copyFromUtf8(keys.get(1)) : ByteString.EMPTY);
+        if (isPrefix) return CtlKeyRange.prefix(key);
+        if (isFrom) return CtlKeyRange.from(key);
+        return new CtlKeyRange(key, hasEnd ? ByteString.copyFromUtf8(keys.get(1)) : ByteString.EMPTY);
     }
 }

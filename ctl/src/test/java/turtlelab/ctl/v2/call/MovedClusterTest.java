@@ -14,9 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.ctl.client.Whereabouts;
-import turtlelab.ctl.wire.Request;
-import turtlelab.ctl.wire.Wire;
+import turtlelab.ctl.client.EndpointResolver;
+import turtlelab.ctl.wire.V2HttpRequest;
+import turtlelab.ctl.wire.HttpTransport;
 import turtlelab.join.tls.Tls;
 
 /**
@@ -49,20 +49,20 @@ class MovedClusterTest {
         member.stop(0);
     }
 
-    private Cluster cluster(List<String> known, List<String> told) {
-        var wire = new Wire(Duration.ofSeconds(2), Optional.empty(), Tls.NONE);
-        var whereabouts =
-                new Whereabouts(
+    private V2ClusterClient cluster(List<String> known, List<String> resolved) {
+        var httpTransport = new HttpTransport(Duration.ofSeconds(2), Optional.empty(), Tls.NONE);
+        var resolver =
+                new EndpointResolver(
                         known,
                         () -> {
                             lookups.incrementAndGet();
-                            return told;
+                            return resolved;
                         });
-        return new Cluster(wire, whereabouts, Optional.empty(), _ -> {});
+        return new V2ClusterClient(httpTransport, resolver, Optional.empty(), _ -> {});
     }
 
     @Test
-    void whenNobodyAnswersItAsksWhereTheMembersAreNow() throws NoCluster {
+    void endpointsAreResolvedAgainWhenNoneResponds() throws V2UnavailableException {
         var cluster = cluster(List.of(GONE), List.of(url));
         assertThat(cluster.members()).isEmpty();
         assertThat(cluster.endpoints()).containsExactly(url);
@@ -71,16 +71,16 @@ class MovedClusterTest {
     }
 
     @Test
-    void asLongAsSomebodyAnswersNobodyIsAsked() throws NoCluster {
+    void endpointsAreKeptWhileOneResponds() throws V2UnavailableException {
         assertThat(cluster(List.of(GONE, url), List.of()).members()).isEmpty();
         assertThat(lookups).hasValue(0);
     }
 
     @Test
-    void whereNobodyKnowsBetterTheFailureIsToldOnce() {
+    void withoutNewEndpointsTheFailureIsReportedOnce() {
         var cluster = cluster(List.of(GONE), List.of(GONE));
-        assertThatThrownBy(() -> cluster.ask(Request.get("/v2/members")))
-                .isInstanceOf(NoCluster.class)
+        assertThatThrownBy(() -> cluster.send(V2HttpRequest.get("/v2/members")))
+                .isInstanceOf(V2UnavailableException.class)
                 .message()
                 .containsOnlyOnce("127.9.2.9:1");
         assertThat(lookups).hasValue(1);

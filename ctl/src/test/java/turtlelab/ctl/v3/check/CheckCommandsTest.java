@@ -13,14 +13,14 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.ctl.client.Clusters;
+import turtlelab.ctl.client.GrpcClusterFactory;
 import turtlelab.ctl.client.GrpcCluster;
-import turtlelab.ctl.client.Patience;
-import turtlelab.ctl.flag.CtlFailure;
-import turtlelab.ctl.flag.Flags;
+import turtlelab.ctl.client.GrpcTimeouts;
+import turtlelab.ctl.flag.CtlException;
+import turtlelab.ctl.flag.ParsedFlags;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Streams;
+import turtlelab.join.base.StdStreams;
 
 /**
  * One-second checks against a real etcd; {@code PerfReportTest} covers the thresholds.
@@ -32,46 +32,46 @@ class CheckCommandsTest {
 
     @TempDir Path folder;
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     private CheckCommands commands() {
-        var out = new PrintStream(said, true, UTF_8);
+        var out = new PrintStream(output, true, UTF_8);
         var err = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
-        var streams = new Streams(InputStream.nullInputStream(), out, err);
+        var streams = new StdStreams(InputStream.nullInputStream(), out, err);
         return new CheckCommands(clusters(), streams, Clock.SYSTEM);
     }
 
-    private static Clusters clusters() {
-        return new Clusters() {
+    private static GrpcClusterFactory clusters() {
+        return new GrpcClusterFactory() {
             @Override
-            public GrpcCluster limited() {
-                return patient();
+            public GrpcCluster withTimeout() {
+                return withoutTimeout();
             }
 
             @Override
-            public GrpcCluster patient() {
+            public GrpcCluster withoutTimeout() {
                 return new GrpcCluster(
-                        List.of(URL), Patience.of(Duration.ofSeconds(2), Duration.ofSeconds(20)));
+                        List.of(URL), GrpcTimeouts.of(Duration.ofSeconds(2), Duration.ofSeconds(20)));
             }
         };
     }
 
-    private static Flags cleaningUp() {
-        var flags = new Flags();
+    private static ParsedFlags cleaningUp() {
+        var flags = new ParsedFlags();
         flags.putIfAbsent("auto-compact", "true");
         flags.putIfAbsent("auto-defrag", "true");
         return flags;
     }
 
     @Test
-    void aClusterIsJudgedAndLeftClean() throws Exception {
+    void aClusterIsCheckedAndLeftClean() throws Exception {
         assumeTrue(EtcdProcess.isInstalled(), "Skipped: etcd is not installed");
         try (var etcd =
                 EtcdProcess.start(
                         folder, "one", HOST, "--initial-cluster=one=http://" + HOST + ":2380")) {
             awaitHealthy();
-            judged(cleaningUp(), new Load(10, 3, Duration.ofSeconds(1)));
-            assertThat(said.toString(UTF_8))
+            passed(cleaningUp(), new PerfLoad(10, 3, Duration.ofSeconds(1)));
+            assertThat(output.toString(UTF_8))
                     .matches(
                             """
                             Compacting with revision \\d+
@@ -83,19 +83,19 @@ class CheckCommandsTest {
                             .*Stddev .*\\d+\\.\\d{6}s
                             (PASS|FAIL)
                             """);
-            said.reset();
-            commands().datascale(new Flags(), URL, new Load(200, 3, Duration.ZERO));
-            assertThat(said.toString(UTF_8))
+            output.reset();
+            commands().datascale(new ParsedFlags(), URL, new PerfLoad(200, 3, Duration.ZERO));
+            assertThat(output.toString(UTF_8))
                     .matches(
                             """
                             Start data scale check for work load \\[200 key-value pairs, \
                             1024 bytes per key-value, 3 concurrent clients\\]\\.
                             PASS: Approximate system memory used : -?\\d+\\.\\d\\d MB\\.
                             """);
-            said.reset();
-            assertThat(judged(new Flags(), new Load(1_000_000, 1, Duration.ofSeconds(1))))
+            output.reset();
+            assertThat(passed(new ParsedFlags(), new PerfLoad(1_000_000, 1, Duration.ofSeconds(1))))
                     .isFalse();
-            assertThat(said.toString(UTF_8))
+            assertThat(output.toString(UTF_8))
                     .contains("FAIL: Throughput too low: ")
                     .endsWith("\nFAIL\n");
         }
@@ -104,14 +104,14 @@ class CheckCommandsTest {
     /**
  * Whether the check passed. Either is fine, but the last line and the exit must agree.
  */
-    private boolean judged(Flags flags, Load load) throws Exception {
+    private boolean passed(ParsedFlags flags, PerfLoad load) throws Exception {
         boolean hasPassed = true;
         try {
             commands().perf(flags, load);
-        } catch (CtlFailure failure) {
+        } catch (CtlException failure) {
             hasPassed = false;
         }
-        assertThat(said.toString(UTF_8)).endsWith(hasPassed ? "\nPASS\n" : "\nFAIL\n");
+        assertThat(output.toString(UTF_8)).endsWith(hasPassed ? "\nPASS\n" : "\nFAIL\n");
         return hasPassed;
     }
 
@@ -120,14 +120,14 @@ class CheckCommandsTest {
     }
 
     @Test
-    void aTallyKnowsRateAndSpread() {
-        var tally = new Tally();
-        tally.succeeded(Duration.ofMillis(100).toNanos());
-        tally.succeeded(Duration.ofMillis(300).toNanos());
-        tally.failed("etcdserver: no leader");
-        assertThat(tally.rate(Duration.ofSeconds(2))).isEqualTo(1.0);
-        assertThat(tally.slowest()).isEqualTo(0.3);
-        assertThat(tally.deviation()).isCloseTo(0.1, within(1e-9));
-        assertThat(tally.errors()).containsEntry("etcdserver: no leader", 1);
+    void statsGiveRateAndDeviation() {
+        var perfStats = new PerfStats();
+        perfStats.succeeded(Duration.ofMillis(100).toNanos());
+        perfStats.succeeded(Duration.ofMillis(300).toNanos());
+        perfStats.failed("etcdserver: no leader");
+        assertThat(perfStats.rate(Duration.ofSeconds(2))).isEqualTo(1.0);
+        assertThat(perfStats.slowest()).isEqualTo(0.3);
+        assertThat(perfStats.deviation()).isCloseTo(0.1, within(1e-9));
+        assertThat(perfStats.errors()).containsEntry("etcdserver: no leader", 1);
     }
 }

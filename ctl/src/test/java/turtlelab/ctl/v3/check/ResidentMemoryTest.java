@@ -12,12 +12,12 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.ctl.client.Access;
-import turtlelab.ctl.flag.CtlFailure;
+import turtlelab.ctl.client.CtlCredentials;
+import turtlelab.ctl.flag.CtlException;
 
 class ResidentMemoryTest {
 
-    private final ByteArrayOutputStream said = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream output = new ByteArrayOutputStream();
 
     private double read(String page) throws IOException {
         var server = HttpServer.create(new InetSocketAddress("127.9.3.2", 0), 0);
@@ -31,7 +31,7 @@ class ResidentMemoryTest {
         server.start();
         try {
             var endpoint = "127.9.3.2:" + server.getAddress().getPort();
-            return new ResidentMemory(new PrintStream(said, true, UTF_8), Access.OPEN)
+            return new ResidentMemory(new PrintStream(output, true, UTF_8), CtlCredentials.OPEN)
                     .of(endpoint, "before");
         } finally {
             server.stop(0);
@@ -41,16 +41,16 @@ class ResidentMemoryTest {
     /** As Go writes a number, and as Java does. */
     @ParameterizedTest
     @CsvSource({"2.20913664e+08, 220913664", "2.20913664E8, 220913664", "4096, 4096"})
-    void theFigureIsReadHoweverItIsWritten(String text, double bytes) throws IOException {
+    void theMetricIsParsedInAnyNumberFormat(String text, double bytes) throws IOException {
         var page = "# TYPE process_resident_memory_bytes gauge\nprocess_resident_memory_bytes ";
         assertThat(read(page + text + "\n")).isEqualTo(bytes);
-        assertThat(said.size()).isZero();
+        assertThat(output.size()).isZero();
     }
 
     @Test
-    void aPageWithoutTheFigureIsAFailure() {
-        assertThatThrownBy(() -> read("other 1\n")).isInstanceOf(CtlFailure.class);
-        assertThat(said)
+    void aMissingMetricIsAFailure() {
+        assertThatThrownBy(() -> read("other 1\n")).isInstanceOf(CtlException.class);
+        assertThat(output)
                 .hasToString(
                         "FAIL: Could not read process_resident_memory_bytes before the put"
                                 + " operations.\n");

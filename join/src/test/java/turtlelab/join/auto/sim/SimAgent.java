@@ -9,29 +9,29 @@ import turtlelab.join.auto.AutoKeys;
 final class SimAgent {
     private static final long LEASE = 10_000;
 
-    private final World world;
+    private final SimAutoCluster autoCluster;
     private final SimHost host;
 
-    SimAgent(World world, SimHost host) {
-        this.world = world;
+    SimAgent(SimAutoCluster autoCluster, SimHost host) {
+        this.autoCluster = autoCluster;
         this.host = host;
-        world.every(200, 900, this::look);
+        autoCluster.every(200, 900, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         if (!host.up) {
             return;
         }
         resume();
-        if (!world.decides()) {
+        if (!autoCluster.canCommit()) {
             return;
         }
         offer();
-        if (host.data != 0 && !world.members.containsKey(host.data)) {
-            world.note(host.name + " is no member any more");
-            host.stopServing(world.now());
+        if (host.data != 0 && !autoCluster.members.containsKey(host.data)) {
+            autoCluster.log(host.name + " is no member any more");
+            host.stopServing(autoCluster.now());
         } else if (host.data == 0 && !host.starting && !host.broken) {
-            world.members.values().stream()
+            autoCluster.members.values().stream()
                     .filter(it -> it.host() == host && !it.started())
                     .findFirst()
                     .ifPresent(it -> start(it.id()));
@@ -48,39 +48,39 @@ final class SimAgent {
     }
 
     private void start(long id) {
-        var life = host.life;
+        var incarnation = host.incarnation;
         host.starting = true;
-        world.after(world.chance.nextLong(50, 2_000), () -> started(id, life));
+        autoCluster.after(autoCluster.random.nextLong(50, 2_000), () -> started(id, incarnation));
     }
 
-    private void started(long id, int life) {
-        if (host.life != life) {
+    private void started(long id, int incarnation) {
+        if (host.incarnation != incarnation) {
             return;
         }
         host.starting = false;
-        var member = world.members.get(id);
+        var member = autoCluster.members.get(id);
         if (member == null) {
             host.data = 0;
             return;
         }
         host.data = id;
         host.serving = true;
-        host.caughtUpAt = world.now() + world.chance.nextLong(20, 3_000);
-        world.members.put(id, member.running());
-        world.note("%s serves as %s".formatted(host.name, member.learner() ? "learner" : "voter"));
+        host.caughtUpAt = autoCluster.now() + autoCluster.random.nextLong(20, 3_000);
+        autoCluster.members.put(id, member.running());
+        autoCluster.log("%s serves as %s".formatted(host.name, member.learner() ? "learner" : "voter"));
     }
 
     private void offer() {
-        var now = world.now();
-        if (world.keys.has(AutoKeys.REVOKED + host.name)) {
-            world.keys.delete(AutoKeys.VOLUNTEER + host.name);
+        var now = autoCluster.now();
+        if (autoCluster.keys.has(AutoKeys.REVOKED + host.name)) {
+            autoCluster.keys.delete(AutoKeys.VOLUNTEER + host.name);
             return;
         }
         for (var key : List.of(AutoKeys.NAME, AutoKeys.VOLUNTEER)) {
-            if (world.keys.has(key + host.name)) {
-                world.keys.renew(key + host.name, now);
+            if (autoCluster.keys.has(key + host.name)) {
+                autoCluster.keys.renew(key + host.name, now);
             } else {
-                world.keys.put(key + host.name, host.url(), LEASE, now);
+                autoCluster.keys.put(key + host.name, host.url(), LEASE, now);
             }
         }
     }

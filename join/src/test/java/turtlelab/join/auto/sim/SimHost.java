@@ -37,7 +37,7 @@ final class SimHost {
     /**
  * Incremented by each crash, which cancels the work of earlier incarnations.
  */
-    int life;
+    int incarnation;
 
     SimHost(int number) {
         this.number = number;
@@ -55,7 +55,7 @@ final class SimHost {
         up = false;
         serving = false;
         starting = false;
-        life++;
+        incarnation++;
     }
 
     void stopServing(long now) {
@@ -66,6 +66,6 @@ final class SimHost {
         starting = false;
         data = 0;
         caughtUpAt = NEVER;
-        life++;
+        incarnation++;
     }
 }

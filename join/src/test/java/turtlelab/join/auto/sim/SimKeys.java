@@ -5,10 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import turtlelab.join.auto.Board;
-import turtlelab.join.auto.Call;
-import turtlelab.join.auto.Call.Note;
-import turtlelab.join.auto.Stored;
+import turtlelab.join.auto.AutoClusterState;
+import turtlelab.join.auto.PlanAction;
+import turtlelab.join.auto.PlanAction.KeyOp;
+import turtlelab.join.auto.StoredKey;
 
 /** The replicated key space, with leases that only a leader counts down. */
 final class SimKeys {
@@ -19,24 +19,24 @@ final class SimKeys {
     private final TreeMap<String, Cell> cells = new TreeMap<>();
     private long revision = 1;
     private long nextExpiry = FOR_EVER;
-    private @Nullable Board board;
+    private @Nullable AutoClusterState state;
 
     /**
  * Applies the write if its conditions hold; returns whether they did.
  */
-    boolean write(Call.Write write, long now) {
+    boolean write(PlanAction.Write write, long now) {
         for (var condition : write.conditions()) {
             var cell = cells.get(condition.key());
             if ((cell == null ? 0 : cell.modified()) != condition.modified()) {
                 return false;
             }
         }
-        for (var note : write.notes()) {
-            switch (note) {
-                case Note.Put(var key, var value) -> put(key, value, FOR_EVER, now);
-                case Note.PutFor(var key, var value, Duration time) ->
+        for (var keyOp : write.ops()) {
+            switch (keyOp) {
+                case KeyOp.Put(var key, var value) -> put(key, value, FOR_EVER, now);
+                case KeyOp.PutWithTtl(var key, var value, Duration time) ->
                         put(key, value, time.toMillis(), now);
-                case Note.Delete(var key) -> delete(key);
+                case KeyOp.Delete(var key) -> delete(key);
             }
         }
         return true;
@@ -44,7 +44,7 @@ final class SimKeys {
 
     void put(String key, String value, long ttl, long now) {
         revision++;
-        board = null;
+        state = null;
         var old = cells.get(key);
         var created = old == null ? revision : old.created();
         var deadline = ttl == FOR_EVER ? FOR_EVER : now + ttl;
@@ -54,7 +54,7 @@ final class SimKeys {
 
     void delete(String key) {
         cells.remove(key);
-        board = null;
+        state = null;
     }
 
     boolean has(String key) {
@@ -80,7 +80,7 @@ final class SimKeys {
             return;
         }
         if (cells.values().removeIf(cell -> cell.deadline() <= now)) {
-            board = null;
+            state = null;
         }
         nextExpiry = cells.values().stream().mapToLong(Cell::deadline).min().orElse(FOR_EVER);
     }
@@ -88,7 +88,7 @@ final class SimKeys {
     /**
  * A new leader resets every lease to its full TTL.
  */
-    void spare(long now) {
+    void refreshLeases(long now) {
         cells.replaceAll(
                 (_, it) ->
                         it.ttl() == FOR_EVER
@@ -104,18 +104,18 @@ final class SimKeys {
     /**
  * The parsed state of all keys; keepalives do not change it.
  */
-    Board board() {
-        if (board == null) {
-            board = Board.of(all());
+    AutoClusterState state() {
+        if (state == null) {
+            state = AutoClusterState.of(all());
         }
-        return board;
+        return state;
     }
 
-    private List<Stored> all() {
-        var all = new ArrayList<Stored>();
+    private List<StoredKey> all() {
+        var all = new ArrayList<StoredKey>();
         cells.forEach(
                 (key, cell) ->
-                        all.add(new Stored(key, cell.value(), cell.created(), cell.modified())));
+                        all.add(new StoredKey(key, cell.value(), cell.created(), cell.modified())));
         return all;
     }
 }

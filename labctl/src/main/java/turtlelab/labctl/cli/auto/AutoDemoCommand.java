@@ -7,12 +7,12 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.drivers.exec.Tree;
-import turtlelab.labctl.auto.Demo;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.labctl.auto.AutoClusterDemo;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.open.SessionMixin;
 import turtlelab.labctl.lab.Engine;
 
 /** {@code labctl auto demo}. */
@@ -24,7 +24,7 @@ import turtlelab.labctl.lab.Engine;
         },
         footer = {"%nExamples:", "  labctl auto demo", "  labctl auto demo --hosts 5 --stay"})
 final class AutoDemoCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Option(
             names = "--hosts",
@@ -46,28 +46,28 @@ final class AutoDemoCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (hosts < 2 || hosts > 9 || size < 1 || size > hosts) {
-            throw Given.wrong("use --hosts 2 to 9, and --size 1 to the number of hosts");
+            throw OptionValues.invalid("use --hosts 2 to 9, and --size 1 to the number of hosts");
         }
-        var surroundings = run.session().surroundings();
+        var hostContext = run.session().context();
         try {
-            var program = surroundings.programs().daemon(Engine.TURTLED);
+            var program = hostContext.programLocator().daemon(Engine.TURTLED);
             var address = run.session().host();
-            Demo.checkRoom(address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
+            AutoClusterDemo.preflight(address, hosts, Path.of(System.getProperty("java.io.tmpdir")));
             var folder = Files.createTempDirectory("labctl-auto-demo");
-            try (var demo = new Demo(address, program, folder, surroundings.time(), run::print)) {
-                var hook = new Thread(() -> end(demo), "demo-end");
+            try (var demo = new AutoClusterDemo(address, program, folder, hostContext.time(), run::print)) {
+                var hook = new Thread(() -> stop(demo), "demo-end");
                 Runtime.getRuntime().addShutdownHook(hook);
-                play(demo);
+                runDemo(demo);
                 Runtime.getRuntime().removeShutdownHook(hook);
             }
-            Tree.remove(folder); // a failed demo keeps its logs, and has printed their path
+            FileTree.remove(folder); // a failed demo keeps its logs, and has printed their path
         } catch (IOException e) {
-            throw new LabFailure(LabFailure.Kind.UNAVAILABLE, "the demo: " + e.getMessage(), e);
+            throw new LabException(LabException.Kind.UNAVAILABLE, "the demo: " + e.getMessage(), e);
         }
         return ExitCodes.OK;
     }
 
-    private void play(Demo demo) throws IOException, InterruptedException {
+    private void runDemo(AutoClusterDemo demo) throws IOException, InterruptedException {
         demo.begin(hosts, size);
         if (hosts > size) {
             demo.resize(hosts, hosts);
@@ -75,14 +75,14 @@ final class AutoDemoCommand implements Callable<Integer> {
         }
         run.print("$ labctl auto history");
         var history = demo.cluster().history(20);
-        HistoryTable.of(history, run.session().terminal().width()).forEach(run::print);
+        DecisionTable.of(history, run.session().terminal().width()).forEach(run::print);
         if (stay) {
-            run.tell("the hosts keep running until Ctrl-C");
-            run.stay();
+            run.printErr("the hosts keep running until Ctrl-C");
+            run.awaitInterrupt();
         }
     }
 
-    private static void end(Demo demo) {
+    private static void stop(AutoClusterDemo demo) {
         try {
             demo.close();
         } catch (InterruptedException _) {

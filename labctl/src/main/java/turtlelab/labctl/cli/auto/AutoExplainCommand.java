@@ -8,13 +8,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.join.auto.Entry;
+import turtlelab.join.auto.DecisionLogEntry;
 import turtlelab.join.base.Json;
-import turtlelab.labctl.auto.AutoCluster.Sight;
+import turtlelab.labctl.auto.AutoClusterClient.Snapshot;
 import turtlelab.labctl.auto.HostRow;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto explain}. */
 @Command(
@@ -23,17 +23,17 @@ import turtlelab.labctl.cli.open.ThisRun;
                 "Show the leader's next step or what it waits for, with the quorum calculation.",
         footer = {"%nExample:", "  labctl auto explain"})
 final class AutoExplainCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        var told = Told.of(options.cluster(lab).look());
+        var explanation = Explanation.of(options.cluster(lab).snapshot());
         if (options.json()) {
-            run.print(Json.write(told));
+            run.print(Json.write(explanation));
         } else {
-            told.lines().forEach(run::print);
+            explanation.lines().forEach(run::print);
         }
         return ExitCodes.OK;
     }
@@ -45,7 +45,7 @@ final class AutoExplainCommand implements Callable<Integer> {
  * @param hosts host names by state
  * @param step the leader's next step; empty if no leader has decided yet
  */
-    private record Told(
+    private record Explanation(
             String sums,
             int wanted,
             String from,
@@ -56,26 +56,26 @@ final class AutoExplainCommand implements Callable<Integer> {
             String why,
             long term,
             String guard) {
-        static Told of(Sight sight) {
-            var size = sight.board().size();
-            var thought = sight.thought().orElse(new Entry(0, 0, "", "", 0, 0, ""));
-            return new Told(
-                    sight.picture().voters().toString(),
+        static Explanation of(Snapshot snapshot) {
+            var size = snapshot.state().size();
+            var decision = snapshot.decision().orElse(new DecisionLogEntry(0, 0, "", "", 0, 0, ""));
+            return new Explanation(
+                    snapshot.status().voters().toString(),
                     size.wanted(),
                     size.key(),
-                    size.complaint().orElse(""),
+                    size.error().orElse(""),
                     size.hint().orElse(""),
-                    sight.hosts().stream()
+                    snapshot.hosts().stream()
                             .collect(
                                     Collectors.groupingBy(
                                             HostRow::state,
                                             TreeMap::new,
                                             Collectors.mapping(
                                                     HostRow::name, Collectors.toList()))),
-                    thought.did(),
-                    thought.why(),
-                    thought.term(),
-                    thought.guard());
+                    decision.did(),
+                    decision.why(),
+                    decision.term(),
+                    decision.guard());
         }
 
         List<String> lines() {
@@ -84,7 +84,7 @@ final class AutoExplainCommand implements Callable<Integer> {
             lines.add("wanted: %d, from %s".formatted(wanted, name(from)));
             lines.add(ignored.isEmpty() ? "" : "ignored: " + ignored);
             lines.add(hint.isEmpty() ? "" : "hint: " + hint);
-            lines.add("hosts: " + shown());
+            lines.add("hosts: " + formatHosts());
             lines.add(
                     step.isEmpty()
                             ? "no leader has made a decision yet"
@@ -99,7 +99,7 @@ final class AutoExplainCommand implements Callable<Integer> {
         }
 
         /** Such as {@code h1, h2 (member), h3 (volunteer)}. */
-        private String shown() {
+        private String formatHosts() {
             return hosts.entrySet().stream()
                     .map(it -> "%s (%s)".formatted(String.join(", ", it.getValue()), it.getKey()))
                     .collect(Collectors.joining(", "));

@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto history}. */
 @Command(
@@ -16,7 +16,7 @@ import turtlelab.labctl.cli.open.ThisRun;
         description = "The history is stored in the cluster and keeps the last 200 decisions.",
         footer = {"%nExample:", "  labctl auto history -n 5"})
 final class AutoHistoryCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
@@ -25,16 +25,16 @@ final class AutoHistoryCommand implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "20",
             description = "Only the newest N (default: ${DEFAULT-VALUE}).")
-    private int most = 20;
+    private int limit = 20;
 
     @Override
     public Integer call() throws InterruptedException {
-        var entries = options.cluster(lab).history(Math.max(1, most));
+        var entries = options.cluster(lab).history(Math.max(1, limit));
         if (options.json()) {
             run.print(Json.write(entries));
             return ExitCodes.OK;
         }
-        HistoryTable.of(entries, run.session().terminal().width()).forEach(run::print);
+        DecisionTable.of(entries, run.session().terminal().width()).forEach(run::print);
         return ExitCodes.OK;
     }
 }

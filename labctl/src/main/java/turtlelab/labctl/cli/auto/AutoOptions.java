@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.auto;
 import java.util.List;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.auto.AutoCluster;
-import turtlelab.labctl.cli.open.Endpoints;
+import turtlelab.labctl.auto.AutoClusterClient;
+import turtlelab.labctl.cli.open.EndpointsOption;
 import turtlelab.labctl.cli.open.LabOptions;
 
 /**
@@ -16,7 +16,7 @@ final class AutoOptions {
  */
     private static final String FIRST_HOST = "http://%s:2379";
 
-    @Mixin private final Endpoints endpoints = new Endpoints();
+    @Mixin private final EndpointsOption endpoints = new EndpointsOption();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -25,9 +25,9 @@ final class AutoOptions {
         return json;
     }
 
-    AutoCluster cluster(LabOptions lab) {
+    AutoClusterClient cluster(LabOptions lab) {
         var urls = endpoints.orThoseOf(lab);
-        return new AutoCluster(
+        return new AutoClusterClient(
                 urls.isEmpty() ? List.of(FIRST_HOST.formatted(lab.session().host())) : urls);
     }
 }

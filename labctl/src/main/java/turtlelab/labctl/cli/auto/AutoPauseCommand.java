@@ -7,7 +7,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto pause}. */
 @Command(
@@ -15,7 +15,7 @@ import turtlelab.labctl.cli.open.ThisRun;
         header = "Pause membership changes until `labctl auto resume`.",
         footer = {"%nExample:", "  labctl auto pause moving the rack"})
 final class AutoPauseCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
@@ -27,9 +27,9 @@ final class AutoPauseCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var why = words.isEmpty() ? "by hand" : String.join(" ", words);
-        options.cluster(lab).pause(why);
-        run.tell("paused: " + why);
+        var reason = words.isEmpty() ? "by hand" : String.join(" ", words);
+        options.cluster(lab).pause(reason);
+        run.printErr("paused: " + reason);
         return ExitCodes.OK;
     }
 }

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto resume}. */
 @Command(
@@ -13,14 +13,14 @@ import turtlelab.labctl.cli.open.ThisRun;
         header = "Resume automatic membership changes.",
         footer = {"%nExample:", "  labctl auto resume"})
 final class AutoResumeCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
     @Override
     public Integer call() throws InterruptedException {
         options.cluster(lab).resume();
-        run.tell("resumed");
+        run.printErr("resumed");
         return ExitCodes.OK;
     }
 }

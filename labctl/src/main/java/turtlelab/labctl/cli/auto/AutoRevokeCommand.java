@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto revoke}. */
 @Command(
@@ -14,17 +14,17 @@ import turtlelab.labctl.cli.open.ThisRun;
         description = "A leader transfers leadership first. A member stays while the quorum needs it.",
         footer = {"%nExample:", "  labctl auto revoke h2"})
 final class AutoRevokeCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
-    @Mixin private final AutoHost host = new AutoHost();
+    @Mixin private final AutoHostArgument host = new AutoHostArgument();
 
     @Override
     public Integer call() throws InterruptedException {
         var cluster = options.cluster(lab);
-        var name = host.known(cluster);
+        var name = host.validated(cluster);
         cluster.revoke(name);
-        run.tell(
+        run.printErr(
                 "%s is barred from membership; `labctl auto volunteer %s` undoes that"
                         .formatted(name, name));
         return ExitCodes.OK;

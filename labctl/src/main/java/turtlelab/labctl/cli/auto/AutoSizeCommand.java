@@ -9,9 +9,9 @@ import picocli.CommandLine.Parameters;
 import turtlelab.join.auto.IdealSize;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto size}. */
 @Command(
@@ -21,7 +21,7 @@ import turtlelab.labctl.cli.open.ThisRun;
                 "The same as `etcdctl put /_mgmt/idealClusterSize N`, but an invalid value is rejected instead of ignored.",
         footer = {"%nExamples:", "  labctl auto size", "  labctl auto size 5"})
 final class AutoSizeCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
@@ -32,22 +32,22 @@ final class AutoSizeCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var cluster = options.cluster(lab);
         if (wanted.isPresent()) {
-            var refusal = IdealSize.refusal(wanted.get());
+            var refusal = IdealSize.validationError(wanted.get());
             if (refusal.isPresent()) {
-                throw Given.wrong(refusal.get());
+                throw OptionValues.invalid(refusal.get());
             }
             cluster.size(Integer.parseInt(wanted.get().strip()));
         }
-        var sight = cluster.look();
-        sight.strangeness().ifPresent(run::tell);
-        var size = sight.board().size();
+        var snapshot = cluster.snapshot();
+        snapshot.warning().ifPresent(run::printErr);
+        var size = snapshot.state().size();
         run.print(
                 options.json() ? Json.write(Map.of("wanted", size.wanted())) : "" + size.wanted());
         if (wanted.isPresent() && !options.json()) {
-            run.tell("the desired size is set; `labctl auto status` shows the progress");
+            run.printErr("the desired size is set; `labctl auto status` shows the progress");
         }
-        size.complaint().ifPresent(it -> run.tell("ignored: " + it));
-        size.hint().ifPresent(it -> run.tell("hint: " + it));
+        size.error().ifPresent(it -> run.printErr("ignored: " + it));
+        size.hint().ifPresent(it -> run.printErr("hint: " + it));
         return ExitCodes.OK;
     }
 }

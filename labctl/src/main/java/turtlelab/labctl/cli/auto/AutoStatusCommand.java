@@ -4,14 +4,14 @@ import java.util.LinkedHashMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.join.auto.Entry;
+import turtlelab.join.auto.DecisionLogEntry;
 import turtlelab.join.base.Json;
-import turtlelab.labctl.auto.AutoCluster.Sight;
+import turtlelab.labctl.auto.AutoClusterClient.Snapshot;
 import turtlelab.labctl.auto.HostRow;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl auto status}. */
 @Command(
@@ -20,32 +20,32 @@ import turtlelab.labctl.render.Table;
         description = "Exits with 5 if the number of members differs from the desired size.",
         footer = {"%nExamples:", "  labctl auto status", "  labctl auto status --json"})
 final class AutoStatusCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        var sight = options.cluster(lab).look();
+        var snapshot = options.cluster(lab).snapshot();
         if (options.json()) {
-            run.print(json(sight));
+            run.print(json(snapshot));
         } else {
-            table(sight);
+            table(snapshot);
         }
-        return members(sight) == sight.board().size().wanted() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
+        return members(snapshot) == snapshot.state().size().wanted() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
     }
 
-    private void table(Sight sight) {
-        var table = new Table("HOST", "STATE", "MEMBER", "PEER URLS", "ZONE", "FLAPS");
-        for (var host : sight.hosts()) {
+    private void table(Snapshot snapshot) {
+        var table = new TerminalTable("HOST", "STATE", "MEMBER", "PEER URLS", "ZONE", "FLAPS");
+        for (var host : snapshot.hosts()) {
             table.row(cells(host));
         }
         table.lines(run.session().terminal().width()).forEach(run::print);
-        run.tell("%d of %d members".formatted(members(sight), sight.board().size().wanted()));
-        sight.strangeness().ifPresent(run::tell);
-        sight.board().size().complaint().ifPresent(it -> run.tell("ignored: " + it));
-        sight.board().size().hint().ifPresent(it -> run.tell("hint: " + it));
-        sight.thought().map(Entry::why).ifPresent(it -> run.tell("the leader: " + it));
+        run.printErr("%d of %d members".formatted(members(snapshot), snapshot.state().size().wanted()));
+        snapshot.warning().ifPresent(run::printErr);
+        snapshot.state().size().error().ifPresent(it -> run.printErr("ignored: " + it));
+        snapshot.state().size().hint().ifPresent(it -> run.printErr("hint: " + it));
+        snapshot.decision().map(DecisionLogEntry::why).ifPresent(it -> run.printErr("the leader: " + it));
     }
 
     private static String[] cells(HostRow host) {
@@ -63,19 +63,19 @@ final class AutoStatusCommand implements Callable<Integer> {
         return text.isEmpty() ? "-" : text;
     }
 
-    private static long members(Sight sight) {
-        return sight.hosts().stream().filter(it -> it.state().equals("member")).count();
+    private static long members(Snapshot snapshot) {
+        return snapshot.hosts().stream().filter(it -> it.state().equals("member")).count();
     }
 
-    private static String json(Sight sight) {
+    private static String json(Snapshot snapshot) {
         var all = new LinkedHashMap<String, Object>();
-        all.put("wanted", sight.board().size().wanted());
-        all.put("members", members(sight));
-        all.put("paused", sight.board().paused().orElse(""));
-        all.put("complaint", sight.board().size().complaint().orElse(""));
-        all.put("step", sight.thought().map(Entry::did).orElse(""));
-        all.put("why", sight.thought().map(Entry::why).orElse(""));
-        all.put("hosts", sight.hosts());
+        all.put("wanted", snapshot.state().size().wanted());
+        all.put("members", members(snapshot));
+        all.put("paused", snapshot.state().paused().orElse(""));
+        all.put("complaint", snapshot.state().size().error().orElse(""));
+        all.put("step", snapshot.decision().map(DecisionLogEntry::did).orElse(""));
+        all.put("why", snapshot.decision().map(DecisionLogEntry::why).orElse(""));
+        all.put("hosts", snapshot.hosts());
         return Json.write(all);
     }
 }

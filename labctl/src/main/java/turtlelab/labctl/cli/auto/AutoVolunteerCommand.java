@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl auto volunteer}. */
 @Command(
@@ -13,16 +13,16 @@ import turtlelab.labctl.cli.open.ThisRun;
         header = "Make a host eligible again, after a revoke or before its penalty expires.",
         footer = {"%nExample:", "  labctl auto volunteer h2"})
 final class AutoVolunteerCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final AutoOptions options = new AutoOptions();
-    @Mixin private final AutoHost host = new AutoHost();
+    @Mixin private final AutoHostArgument host = new AutoHostArgument();
 
     @Override
     public Integer call() throws InterruptedException {
         var cluster = options.cluster(lab);
-        cluster.volunteer(host.known(cluster));
-        run.tell(host.known(cluster) + " may be a member");
+        cluster.volunteer(host.validated(cluster));
+        run.printErr(host.validated(cluster) + " may be a member");
         return ExitCodes.OK;
     }
 }

@@ -3,10 +3,10 @@ package turtlelab.labctl.cli.certs;
 import java.util.List;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
-import turtlelab.labctl.cert.Bearer;
+import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.lab.action.Certify;
+import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs}. */
 @Command(
@@ -20,7 +20,7 @@ import turtlelab.labctl.lab.action.Certify;
             CertsEnvCommand.class,
             CertsRenewCommand.class,
             CertsRevokeCommand.class,
-            CertsSpoilCommand.class
+            CertsInvalidateCommand.class
         },
         footer = {
             "%nExamples:",
@@ -36,15 +36,15 @@ public final class CertsCommand {
  */
     static int change(
             LabOptions options,
-            Certify certify,
-            List<Bearer> which,
-            Consumer<Bearer> change,
+            LabCertificates certs,
+            List<CertSubject> subjects,
+            Consumer<CertSubject> change,
             String done)
             throws InterruptedException {
-        which.forEach(change);
-        certify.deliver();
+        subjects.forEach(change);
+        certs.deliver();
         var out = options.session().streams().out();
-        which.forEach(it -> out.println(it.name() + ": " + done));
+        subjects.forEach(it -> out.println(it.name() + ": " + done));
         out.println("This affects new connections; `labctl restart NODE` closes existing ones.");
         return ExitCodes.OK;
     }

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cert.Bearer;
+import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.lab.action.Certify;
+import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs create}. */
 @Command(
@@ -25,7 +25,7 @@ import turtlelab.labctl.lab.action.Certify;
 final class CertsCreateCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Mixin private final Life life = new Life();
+    @Mixin private final ValidityOption validity = new ValidityOption();
 
     @Option(
             names = "--user",
@@ -36,14 +36,14 @@ final class CertsCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var lab = options.planned(Optional.empty());
-        var certify = new Certify(lab);
-        var length = life.length();
-        var wanted = users.stream().map(Bearer::user).toList();
-        var authority = lab.authority();
-        authority.found();
-        Stream.concat(certify.bearers().stream(), wanted.stream())
-                .forEach(it -> authority.provide(it, length));
-        CertsShowCommand.print(certify, options.session());
+        var certs = new LabCertificates(lab);
+        var length = validity.duration();
+        var wanted = users.stream().map(CertSubject::user).toList();
+        var ca = lab.authority();
+        ca.initialize();
+        Stream.concat(certs.subjects().stream(), wanted.stream())
+                .forEach(it -> ca.issueIfMissing(it, length));
+        CertsShowCommand.print(certs, options.session());
         return ExitCodes.OK;
     }
 }

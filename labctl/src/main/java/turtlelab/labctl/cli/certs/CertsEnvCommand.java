@@ -9,7 +9,7 @@ import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ClientVariables;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.lab.action.Certify;
+import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs env}. */
 @Command(
@@ -26,8 +26,8 @@ final class CertsEnvCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var lab = options.planned(Optional.empty());
-        var certify = new Certify(lab);
-        ClientVariables.exports(lab, certify.named(List.of(user)).getFirst())
+        var certs = new LabCertificates(lab);
+        ClientVariables.exports(lab, certs.named(List.of(user)).getFirst())
                 .forEach(options.session().streams().out()::println);
         return ExitCodes.OK;
     }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.lab.action.Certify;
+import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs renew}. */
 @Command(
@@ -18,7 +18,7 @@ import turtlelab.labctl.lab.action.Certify;
 final class CertsRenewCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
-    @Mixin private final Life life = new Life();
+    @Mixin private final ValidityOption validity = new ValidityOption();
 
     @Parameters(arity = "0..*", paramLabel = "NAME", description = CertsCommand.NAMES)
     private List<String> names = List.of();
@@ -26,14 +26,14 @@ final class CertsRenewCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.planned(Optional.empty());
-        var certify = new Certify(lab);
-        var which =
+        var certs = new LabCertificates(lab);
+        var subjects =
                 names.isEmpty()
-                        ? certify.bearers().stream()
+                        ? certs.subjects().stream()
                                 .filter(it -> !lab.authority().hasRevoked(it))
                                 .toList()
-                        : certify.named(names);
+                        : certs.named(names);
         return CertsCommand.change(
-                options, certify, which, it -> lab.authority().renew(it, life.length()), "renewed");
+                options, certs, subjects, it -> lab.authority().renew(it, validity.duration()), "renewed");
     }
 }

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.lab.action.Certify;
+import turtlelab.labctl.lab.action.LabCertificates;
 
 /** {@code labctl certs revoke}. */
 @Command(
@@ -24,8 +24,8 @@ final class CertsRevokeCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var lab = options.planned(Optional.empty());
-        var certify = new Certify(lab);
+        var certs = new LabCertificates(lab);
         return CertsCommand.change(
-                options, certify, certify.named(names), lab.authority()::revoke, "revoked");
+                options, certs, certs.named(names), lab.authority()::revoke, "revoked");
     }
 }

@@ -11,13 +11,13 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.join.text.Printable;
-import turtlelab.join.tls.Holder;
-import turtlelab.labctl.cert.Inspection;
+import turtlelab.join.tls.CertificateInfo;
+import turtlelab.labctl.cert.CertStatus;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Session;
-import turtlelab.labctl.lab.action.Certify;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.lab.action.LabCertificates;
+import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl certs show}. */
 @Command(
@@ -34,56 +34,56 @@ final class CertsShowCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         var lab = options.planned(Optional.empty());
-        var certify = new Certify(lab);
+        var certs = new LabCertificates(lab);
         if (json) {
-            options.session().streams().out().println(json(certify.inspect()));
+            options.session().streams().out().println(json(certs.inspect()));
         } else {
-            print(certify, options.session());
+            print(certs, options.session());
         }
         return ExitCodes.OK;
     }
 
-    static void print(Certify certify, Session session) {
-        var table = new Table("NAME", "STATE", "EXPIRES", "DAYS", "FOR");
-        for (var it : certify.inspect()) {
+    static void print(LabCertificates certs, CliSession session) {
+        var table = new TerminalTable("NAME", "STATE", "EXPIRES", "DAYS", "FOR");
+        for (var it : certs.inspect()) {
             table.row(
-                    it.bearer().name(),
+                    it.subject().name(),
                     state(it),
-                    it.holder()
-                            .map(one -> LocalDate.ofInstant(one.end(), ZoneOffset.UTC).toString())
+                    it.info()
+                            .map(one -> LocalDate.ofInstant(one.notAfter(), ZoneOffset.UTC).toString())
                             .orElse("-"),
                     String.valueOf(it.daysLeft()),
-                    it.holder().map(CertsShowCommand::whom).orElse("-"));
+                    it.info().map(CertsShowCommand::issuedTo).orElse("-"));
         }
         table.lines(session.terminal().width()).forEach(session.streams().out()::println);
         session.streams()
                 .out()
-                .println("NAME.pem and NAME.key are in " + certify.lab().authority().folder());
+                .println("NAME.pem and NAME.key are in " + certs.lab().authority().folder());
     }
 
-    private static String state(Inspection it) {
-        return it.flaw().isEmpty() ? "good" : it.flaw();
+    private static String state(CertStatus it) {
+        return it.defect().isEmpty() ? "good" : it.defect();
     }
 
-    private static String whom(Holder holder) {
-        var whom =
-                holder.hosts().isEmpty() ? holder.commonName() : String.join(" ", holder.hosts());
-        return whom.isEmpty() ? "no user" : Printable.line(whom);
+    private static String issuedTo(CertificateInfo info) {
+        var issuedTo =
+                info.hosts().isEmpty() ? info.commonName() : String.join(" ", info.hosts());
+        return issuedTo.isEmpty() ? "no user" : Printable.line(issuedTo);
     }
 
-    private static String json(List<Inspection> inspections) {
+    private static String json(List<CertStatus> inspections) {
         var all = JsonNodeFactory.instance.arrayNode();
         for (var it : inspections) {
-            var one = all.addObject().put("name", it.bearer().name()).put("state", state(it));
-            it.holder()
+            var one = all.addObject().put("name", it.subject().name()).put("state", state(it));
+            it.info()
                     .ifPresent(
-                            holder -> {
-                                one.put("expires", holder.end().toString())
-                                        .put("commonName", holder.commonName());
+                            info -> {
+                                one.put("expires", info.notAfter().toString())
+                                        .put("commonName", info.commonName());
                                 one.put(
                                         "serial",
-                                        holder.certificate().getSerialNumber().toString(16));
-                                holder.hosts().forEach(one.putArray("hosts")::add);
+                                        info.certificate().getSerialNumber().toString(16));
+                                info.hosts().forEach(one.putArray("hosts")::add);
                             });
         }
         return Json.pretty(all);

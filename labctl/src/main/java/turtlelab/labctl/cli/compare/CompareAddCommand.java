@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.compare.Additions;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.compare.MemberAddComparison;
 
 /** {@code labctl compare add}. */
 @Command(
@@ -30,14 +30,14 @@ final class CompareAddCommand implements Callable<Integer> {
             defaultValue = "2s",
             description =
                     "Delay between adding the member and starting it (${DEFAULT-VALUE}).")
-    private String hesitate = "";
+    private String startDelay = "";
 
     @Override
     public Integer call() throws InterruptedException {
-        var hesitation = Given.duration("--start-delay", hesitate);
+        var delay = OptionValues.duration("--start-delay", startDelay);
         options.print(
                 (engine, heap, progress) ->
-                        new Additions(engine, heap, hesitation, progress).run());
+                        new MemberAddComparison(engine, heap, delay, progress).run());
         return ExitCodes.OK;
     }
 }

@@ -5,11 +5,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.open.Session;
-import turtlelab.labctl.compare.Comparison;
+import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.compare.ComparisonReport;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.action.SpareLab;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.action.TemporaryLab;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * The options shared by all comparisons.
@@ -17,7 +17,7 @@ import turtlelab.labctl.render.Progress;
 @Command
 final class CompareOptions {
 
-    private static final int MOST_COLUMNS = 120;
+    private static final int MAX_COLUMNS = 120;
 
     @Option(
             names = "--engine",
@@ -37,35 +37,35 @@ final class CompareOptions {
     private boolean json;
 
     @Spec(Spec.Target.MIXEE)
-    private @Nullable CommandSpec verb;
+    private @Nullable CommandSpec spec;
 
     /**
  * A task that runs a comparison and reports its progress.
  */
-    interface Making {
-        Comparison run(Engine engine, String heap, Progress progress) throws InterruptedException;
+    interface Task {
+        ComparisonReport run(Engine engine, String heap, ProgressReporter progress) throws InterruptedException;
     }
 
     /**
  * Runs the comparison and prints it.
  */
-    void print(Making making) throws InterruptedException {
-        if (verb == null) {
+    void print(Task task) throws InterruptedException {
+        if (spec == null) {
             throw new IllegalStateException("used outside of a command line");
         }
-        var session = ((Session.Source) verb.root().userObject()).session();
+        var session = ((CliSession.Source) spec.root().userObject()).session();
         session.requireFullSpeed();
-        Comparison comparison;
+        ComparisonReport comparison;
         try (var progress = session.terminal().progress(session.streams());
-                var _ = SpareLab.closedAtCtrlC(progress)) {
-            comparison = making.run(engine, heap, progress);
+                var _ = TemporaryLab.closedAtCtrlC(progress)) {
+            comparison = task.run(engine, heap, progress);
         }
         var out = session.streams().out();
         if (json) {
             out.println(comparison.json());
         } else {
             comparison
-                    .lines(Math.min(session.terminal().width(), MOST_COLUMNS))
+                    .lines(Math.min(session.terminal().width(), MAX_COLUMNS))
                     .forEach(out::println);
         }
     }

@@ -5,8 +5,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.compare.Starts;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.compare.StartupComparison;
 
 /** {@code labctl compare start}. */
 @Command(
@@ -29,7 +29,7 @@ final class CompareStartCommand implements Callable<Integer> {
             paramLabel = "DURATION",
             defaultValue = "2s",
             description = "Delay between node starts (${DEFAULT-VALUE}).")
-    private String apart = "";
+    private String stagger = "";
 
     @Option(
             names = "--nodes",
@@ -40,12 +40,12 @@ final class CompareStartCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var pause = Given.duration("--stagger", apart);
+        var pause = OptionValues.duration("--stagger", stagger);
         if (nodes != 3 && nodes != 5 && nodes != 7) {
-            throw Given.wrong("--nodes %d: use 3, 5 or 7".formatted(nodes));
+            throw OptionValues.invalid("--nodes %d: use 3, 5 or 7".formatted(nodes));
         }
         options.print(
-                (engine, heap, progress) -> new Starts(engine, heap, nodes, pause, progress).run());
+                (engine, heap, progress) -> new StartupComparison(engine, heap, nodes, pause, progress).run());
         return ExitCodes.OK;
     }
 }

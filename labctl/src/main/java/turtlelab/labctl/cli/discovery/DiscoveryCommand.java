@@ -8,10 +8,10 @@ import picocli.CommandLine.Command;
         header = "Serve and use a discovery service, where new members find each other.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = {
-            ServeCommand.class,
-            NewCommand.class,
-            ShowCommand.class,
-            RemoveCommand.class,
+            DiscoveryServeCommand.class,
+            DiscoveryNewCommand.class,
+            DiscoveryShowCommand.class,
+            DiscoveryRemoveCommand.class,
         },
         footer = {
             "%nExamples:",

@@ -5,7 +5,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl dns add}. */
 @Command(
@@ -19,9 +19,9 @@ import turtlelab.labctl.cli.open.ThisRun;
         })
 final class DnsAddCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final DnsOptions options = new DnsOptions();
-    @Mixin private final DnsNode node = new DnsNode();
+    @Mixin private final DnsNodeOptions node = new DnsNodeOptions();
 
     @Parameters(index = "1", paramLabel = "ADDRESS", description = "Its address.")
     private String address = "";
@@ -30,7 +30,7 @@ final class DnsAddCommand implements Callable<Integer> {
     public Integer call() {
         var records = node.records(options, address);
         options.provider(run).add(records);
-        records.forEach(it -> run.tell("added " + it.toString().replaceAll("\\s+", " ")));
+        records.forEach(it -> run.printErr("added " + it.toString().replaceAll("\\s+", " ")));
         return ExitCodes.OK;
     }
 }

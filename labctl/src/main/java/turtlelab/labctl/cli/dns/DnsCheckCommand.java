@@ -8,8 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.dns.Behind;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.dns.DnsConsistencyCheck;
 
 /** {@code labctl dns check}. */
 @Command(
@@ -20,9 +20,9 @@ import turtlelab.labctl.dns.Behind;
         footer = {"%nExample:", "  labctl dns check --domain lab.test"})
 final class DnsCheckCommand implements Callable<Integer> {
 
-    private static final Duration LIMIT = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final DnsOptions options = new DnsOptions();
 
     @Option(names = "--json", description = "Print JSON.")
@@ -30,20 +30,20 @@ final class DnsCheckCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var remarks = new Behind(options.domain(), options.dns(Optional.empty()), LIMIT).look();
+        var findings = new DnsConsistencyCheck(options.domain(), options.dns(Optional.empty()), TIMEOUT).run();
         if (json) {
-            run.print(Json.write(remarks));
+            run.print(Json.write(findings));
         } else {
-            remarks.forEach(this::tell);
+            findings.forEach(this::print);
         }
-        boolean isRight = remarks.stream().noneMatch(Behind.Remark::problem);
-        return isRight ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
+        boolean isConsistent = findings.stream().noneMatch(DnsConsistencyCheck.Finding::problem);
+        return isConsistent ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
-    private void tell(Behind.Remark remark) {
-        run.print((remark.problem() ? "problem  " : "ok       ") + remark.text());
-        if (!remark.cure().isEmpty()) {
-            run.print("         fix: " + remark.cure());
+    private void print(DnsConsistencyCheck.Finding finding) {
+        run.print((finding.problem() ? "problem  " : "ok       ") + finding.text());
+        if (!finding.cure().isEmpty()) {
+            run.print("         fix: " + finding.cure());
         }
     }
 }

@@ -8,14 +8,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.cli.open.Within;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.cli.open.TimeoutOption;
 import turtlelab.labctl.dns.DnsCluster;
-import turtlelab.labctl.dns.Forerunners;
+import turtlelab.labctl.dns.StaleRecords;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl dns-cluster create}. */
@@ -33,13 +33,13 @@ import turtlelab.labctl.lab.LiveLab;
         })
 final class DnsClusterCreateCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF =
+    private static final String INTERRUPT_HINT =
             "`labctl down` removes what was created so far, including its DNS records.";
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final DnsOptions dns = new DnsOptions();
-    @Mixin private final Within within = new Within();
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Option(
             names = "--size",
@@ -69,19 +69,19 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (size < 1 || size > 7) {
-            throw Given.wrong("--size %d: use 1 to 7".formatted(size));
+            throw OptionValues.invalid("--size %d: use 1 to 7".formatted(size));
         }
-        if (options.ifRaised().isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED,
+        if (options.find().isPresent()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
                     "a lab already exists here: run `labctl down`, which removes its data");
         }
-        var lab = named(options.planned(Optional.of(size)));
+        var lab = withUniqueNames(options.planned(Optional.of(size)));
         var domain = new DnsCluster.Domain(dns.domain(), dns.server(), dns.ttl(), dns::dns);
         var plan =
                 new DnsCluster.Plan(
-                        Duration.ofSeconds(dnsTimeout), within.limit(lab), oneByOne, rollback);
-        try (var progress = run.session().progress(BROKEN_OFF)) {
+                        Duration.ofSeconds(dnsTimeout), timeout.limit(lab), oneByOne, rollback);
+        try (var progress = run.session().progress(INTERRUPT_HINT)) {
             new DnsCluster(lab, dns.provider(run), domain, progress).create(plan);
         }
         lab.lab().nodes().forEach(node -> run.print(node.name() + " " + lab.urls(node).client()));
@@ -91,15 +91,15 @@ final class DnsClusterCreateCommand implements Callable<Integer> {
     /**
  * Assigns unique names, so that a rebuilt cluster never reuses those of an earlier one.
  */
-    private LiveLab named(LiveLab planned) {
+    private LiveLab withUniqueNames(LiveLab planned) {
         var nodes = new ArrayList<NodeSpec>();
         for (var node : planned.lab().nodes()) {
-            nodes.add(new NodeSpec(Forerunners.newName(), node.local(), node.vm()));
+            nodes.add(new NodeSpec(StaleRecords.newName(), node.local(), node.vm()));
         }
         return new LiveLab(
                 planned.lab().withNodes(nodes),
                 planned.folder(),
                 planned.driver(),
-                run.session().surroundings());
+                run.session().context());
     }
 }

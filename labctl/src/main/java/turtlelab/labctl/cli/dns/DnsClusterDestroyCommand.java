@@ -3,13 +3,13 @@ package turtlelab.labctl.cli.dns;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 import turtlelab.labctl.dns.DnsCluster;
-import turtlelab.labctl.dns.Forerunners;
-import turtlelab.labctl.dns.Publication;
+import turtlelab.labctl.dns.StaleRecords;
+import turtlelab.labctl.dns.DnsRegistration;
 
 /** {@code labctl dns-cluster destroy}. */
 @Command(
@@ -21,38 +21,38 @@ import turtlelab.labctl.dns.Publication;
         footer = {"%nExample:", "  labctl dns-cluster destroy --domain lab.test"})
 final class DnsClusterDestroyCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF = "`labctl dns-cluster destroy` continues.";
+    private static final String INTERRUPT_HINT = "`labctl dns-cluster destroy` continues.";
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final DnsOptions dns = new DnsOptions();
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.ifRaised();
+        var lab = options.find();
         if (lab.isPresent()) {
             var domain = new DnsCluster.Domain(dns.domain(), dns.server(), dns.ttl(), dns::dns);
-            try (var progress = run.session().progress(BROKEN_OFF)) {
+            try (var progress = run.session().progress(INTERRUPT_HINT)) {
                 new DnsCluster(lab.get(), dns.provider(run), domain, progress).destroy();
             }
         } else {
-            run.tell("no lab exists");
+            run.printErr("no lab exists");
         }
-        clear();
+        removeStaleRecords();
         return ExitCodes.OK;
     }
 
     /**
  * Removes stale records of labs that were removed in another way.
  */
-    private void clear() {
+    private void removeStaleRecords() {
         try {
-            var publication = new Publication(dns.domain(), dns.server());
-            new Forerunners(dns.provider(run), publication)
+            var registration = new DnsRegistration(dns.domain(), dns.server());
+            new StaleRecords(dns.provider(run), registration)
                     .clear()
-                    .forEach(name -> run.tell(name + ": stale records removed"));
-        } catch (LabFailure e) { // the lab itself is already removed
-            run.tell(String.valueOf(e.getMessage()));
+                    .forEach(name -> run.printErr(name + ": stale records removed"));
+        } catch (LabException e) { // the lab itself is already removed
+            run.printErr(String.valueOf(e.getMessage()));
         }
     }
 }

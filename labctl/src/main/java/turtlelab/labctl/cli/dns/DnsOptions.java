@@ -6,28 +6,28 @@ import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.TSIG;
 import picocli.CommandLine.Option;
 import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.DnsJava;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.open.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.Publication;
-import turtlelab.labctl.dns.provider.Cloud;
-import turtlelab.labctl.dns.provider.Provider;
-import turtlelab.labctl.dns.provider.Updates;
+import turtlelab.labctl.dns.DnsRegistration;
+import turtlelab.labctl.dns.provider.CloudDnsProvider;
+import turtlelab.labctl.dns.provider.DnsProvider;
+import turtlelab.labctl.dns.provider.Rfc2136Provider;
 
 /**
  * The options that select the domain, the name server and the DNS provider.
  */
 public final class DnsOptions {
     /** Where {@code labctl dns serve} listens. */
-    public static final String DEFAULT_SERVER = Publication.USUAL_SERVER;
+    public static final String DEFAULT_SERVER = DnsRegistration.DEFAULT_SERVER;
 
-    private static final Duration ANSWER = Duration.ofSeconds(2);
+    private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(2);
 
     /**
  * The kind of provider that hosts the records.
  */
-    enum Keeper {
+    enum ProviderKind {
         server,
         cloudflare
     }
@@ -59,7 +59,7 @@ public final class DnsOptions {
             defaultValue = "server",
             description =
                     "The DNS provider: ${COMPLETION-CANDIDATES}. Cloudflare credentials are read from LABCTL_DNS_EMAIL and LABCTL_DNS_KEY.")
-    private Keeper keeper = Keeper.server;
+    private ProviderKind providerKind = ProviderKind.server;
 
     @Option(
             names = "--api",
@@ -86,7 +86,7 @@ public final class DnsOptions {
 
     public long ttl() {
         if (ttl < 1 || ttl > 86_400) {
-            throw Given.wrong("--ttl %d: use 1 to 86400 seconds".formatted(ttl));
+            throw OptionValues.invalid("--ttl %d: use 1 to 86400 seconds".formatted(ttl));
         }
         return ttl;
     }
@@ -103,29 +103,29 @@ public final class DnsOptions {
  */
     public Dns dns(Optional<String> from) {
         return server.equals("system")
-                ? DnsJava.ofThisMachine()
-                : DnsJava.at(Given.address("--server", server), from, ANSWER);
+                ? DnsJavaResolver.system()
+                : DnsJavaResolver.at(OptionValues.address("--server", server), from, QUERY_TIMEOUT);
     }
 
     /**
  * The provider that hosts the records.
  */
-    public Provider provider(ThisRun run) {
-        return switch (keeper) {
+    public DnsProvider provider(SessionMixin run) {
+        return switch (providerKind) {
             case server ->
-                    new Updates(
-                            Given.address("--server", server), NodeRecords.name(domain()), tsig());
+                    new Rfc2136Provider(
+                            OptionValues.address("--server", server), NodeRecords.name(domain()), tsig());
             case cloudflare -> {
                 var environment = run.session().environment();
                 var account =
-                        new Cloud.Account(
+                        new CloudDnsProvider.Account(
                                 api,
                                 environment.getOrDefault("LABCTL_DNS_EMAIL", ""),
                                 environment.getOrDefault("LABCTL_DNS_KEY", ""));
                 if (account.email().isEmpty() || account.key().isEmpty()) {
-                    throw Given.wrong("set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
+                    throw OptionValues.invalid("set LABCTL_DNS_EMAIL and LABCTL_DNS_KEY to the account's credentials");
                 }
-                yield Cloud.open(account, domain(), run.session().surroundings().time());
+                yield CloudDnsProvider.open(account, domain(), run.session().context().time());
             }
         };
     }
@@ -138,7 +138,7 @@ public final class DnsOptions {
         try {
             return Optional.of(new TSIG(TSIG.HMAC_SHA256, parts[0], parts[1]));
         } catch (IllegalArgumentException | ArrayIndexOutOfBoundsException _) {
-            throw Given.wrong("--key: use NAME:SECRET with a secret in base64");
+            throw OptionValues.invalid("--key: use NAME:SECRET with a secret in base64");
         }
     }
 }

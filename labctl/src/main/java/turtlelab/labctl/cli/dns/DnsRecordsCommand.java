@@ -9,7 +9,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl dns records}. */
 @Command(
@@ -19,7 +19,7 @@ import turtlelab.labctl.cli.open.ThisRun;
         footer = {"%nExample:", "  labctl dns records --domain lab.test"})
 final class DnsRecordsCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final DnsOptions options = new DnsOptions();
 
     @Option(names = "--json", description = "Print JSON.")
@@ -34,10 +34,10 @@ final class DnsRecordsCommand implements Callable<Integer> {
                                         .thenComparing(Record::toString))
                         .toList();
         if (json) {
-            run.print(Json.write(records.stream().map(Told::of).toList()));
+            run.print(Json.write(records.stream().map(RecordJson::of).toList()));
         } else {
             if (records.isEmpty()) {
-                run.tell("%s has no records".formatted(options.domain()));
+                run.printErr("%s has no records".formatted(options.domain()));
             }
             records.forEach(it -> run.print(it.toString().replaceAll("\\s+", " ")));
         }
@@ -45,9 +45,9 @@ final class DnsRecordsCommand implements Callable<Integer> {
     }
 
     /** A record in JSON. */
-    private record Told(String name, long ttl, String type, String data) {
-        static Told of(Record record) {
-            return new Told(
+    private record RecordJson(String name, long ttl, String type, String data) {
+        static RecordJson of(Record record) {
+            return new RecordJson(
                     record.getName().toString(),
                     record.getTTL(),
                     Type.string(record.getType()),

@@ -8,7 +8,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
 
 /** {@code labctl dns rm}. */
@@ -19,7 +19,7 @@ import turtlelab.labctl.dns.NodeRecords;
         footer = {"%nExample:", "  labctl dns rm turtle3 --domain lab.test"})
 final class DnsRemoveCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final DnsOptions options = new DnsOptions();
 
     @Parameters(arity = "1..*", paramLabel = "NODE", description = "The nodes' names.")
@@ -41,13 +41,13 @@ final class DnsRemoveCommand implements Callable<Integer> {
             var hosts = present.stream().filter(it -> it.getName().equals(host)).toList();
             remove(provider, services);
             remove(provider, hosts);
-            run.tell("%s: %d records removed".formatted(name, services.size() + hosts.size()));
+            run.printErr("%s: %d records removed".formatted(name, services.size() + hosts.size()));
         }
         return ExitCodes.OK;
     }
 
     private static void remove(
-            turtlelab.labctl.dns.provider.Provider provider, List<Record> records) {
+            turtlelab.labctl.dns.provider.DnsProvider provider, List<Record> records) {
         if (!records.isEmpty()) {
             provider.remove(records);
         }

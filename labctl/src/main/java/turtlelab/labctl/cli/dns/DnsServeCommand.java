@@ -8,17 +8,17 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.open.SessionMixin;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsServer;
-import turtlelab.labctl.dns.server.Misbehaviour;
-import turtlelab.labctl.dns.server.Zone;
-import turtlelab.labctl.fault.Book;
+import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsZone;
+import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lab.Lodge;
+import turtlelab.labctl.lab.FaultDaemonProcess;
 
 /** {@code labctl dns serve}. */
 @Command(
@@ -35,7 +35,7 @@ import turtlelab.labctl.lab.Lodge;
         })
 final class DnsServeCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Option(
             names = "--domain",
@@ -86,45 +86,45 @@ final class DnsServeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Given.atLeast(0, "--negative-ttl", negativeTtl);
-        Given.atLeast(0, "--drop-every", dropEvery);
+        OptionValues.atLeast(0, "--negative-ttl", negativeTtl);
+        OptionValues.atLeast(0, "--drop-every", dropEvery);
         var stale = new HashMap<String, Duration>();
-        staleFor.forEach((client, text) -> stale.put(client, Given.duration("--stale-for", text)));
+        staleFor.forEach((client, text) -> stale.put(client, OptionValues.duration("--stale-for", text)));
         var faults =
-                new Misbehaviour(
-                        Given.duration("--propagation", propagation),
+                new DnsFaults(
+                        OptionValues.duration("--propagation", propagation),
                         stale,
                         dropEvery,
-                        Given.duration("--delay", delay));
-        var time = run.session().surroundings().time();
-        var zone = new Zone(NodeRecords.name(domain), negativeTtl, time);
-        var book =
-                new Book(
-                        new Lodge(LabFolder.beside(run.session().labFile(), run.session().seat())));
+                        OptionValues.duration("--delay", delay));
+        var time = run.session().context().time();
+        var zone = new DnsZone(NodeRecords.name(domain), negativeTtl, time);
+        var store =
+                new FaultStore(
+                        new FaultDaemonProcess(LabFolder.beside(run.session().labFile(), run.session().seat())));
         try (var server =
                 DnsServer.open(
-                        Given.address("--listen", listen),
+                        OptionValues.address("--listen", listen),
                         zone,
-                        () -> withThoseOf(book, faults),
+                        () -> withLabFaults(store, faults),
                         time)) {
             var at = server.address();
             run.print("%s:%d".formatted(at.getAddress().getHostAddress(), at.getPort()));
-            run.tell(
+            run.printErr(
                     "serving %s: dig @%s -p %d _etcd-server._tcp.%s SRV"
                             .formatted(
                                     domain,
                                     at.getAddress().getHostAddress(),
                                     at.getPort(),
                                     domain));
-            run.stay();
+            run.awaitInterrupt();
         }
         return ExitCodes.OK;
     }
 
-    private static Misbehaviour withThoseOf(Book book, Misbehaviour own) {
+    private static DnsFaults withLabFaults(FaultStore store, DnsFaults own) {
         try {
-            return own.under(book.climate());
-        } catch (LabFailure | UncheckedIOException _) { // the lab is being taken down
+            return own.combinedWith(store.effective());
+        } catch (LabException | UncheckedIOException _) { // the lab is being taken down
             return own;
         }
     }

@@ -7,17 +7,17 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.Reason;
-import turtlelab.join.cluster.Cluster;
-import turtlelab.join.cluster.ClusterRefused;
-import turtlelab.join.cluster.Member;
-import turtlelab.labctl.cli.open.Endpoints;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.IoErrors;
+import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.join.cluster.GatewayException;
+import turtlelab.join.cluster.RemoteMember;
+import turtlelab.labctl.cli.open.EndpointsOption;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.dns.Sync;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.dns.DnsSync;
 
 /** {@code labctl dns sync}. */
 @Command(
@@ -32,14 +32,14 @@ import turtlelab.labctl.dns.Sync;
         })
 final class DnsSyncCommand implements Callable<Integer> {
 
-    private static final Duration LIMIT = Duration.ofSeconds(5);
-    private static final Duration PAUSE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final DnsOptions options = new DnsOptions();
 
-    @Mixin private final Endpoints endpoints = new Endpoints();
+    @Mixin private final EndpointsOption endpoints = new EndpointsOption();
 
     @Option(names = "--watch", description = "Keep syncing until Ctrl-C.")
     private boolean watch;
@@ -49,39 +49,39 @@ final class DnsSyncCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var time = run.session().surroundings().time();
-        var sync = new Sync(options.provider(run), options.domain(), options.ttl(), time);
+        var time = run.session().context().time();
+        var sync = new DnsSync(options.provider(run), options.domain(), options.ttl(), time);
         if (!watch) {
-            once(sync);
+            syncOnce(sync);
             return ExitCodes.OK;
         }
-        var told = "";
+        var lastError = "";
         while (true) {
-            var trouble = attempt(sync);
-            if (!trouble.isEmpty() && !trouble.equals(told)) {
-                run.tell(trouble + "; trying again");
+            var error = attempt(sync);
+            if (!error.isEmpty() && !error.equals(lastError)) {
+                run.printErr(error + "; trying again");
             }
-            told = trouble;
-            time.pause(PAUSE);
+            lastError = error;
+            time.pause(POLL_INTERVAL);
         }
     }
 
     /**
  * Syncs once. An outage is returned, not thrown, so that {@code --watch} survives it.
  */
-    private String attempt(Sync sync) throws InterruptedException {
+    private String attempt(DnsSync sync) throws InterruptedException {
         try {
-            once(sync);
+            syncOnce(sync);
             return "";
-        } catch (LabFailure e) {
-            if (e.kind() != LabFailure.Kind.UNAVAILABLE) {
+        } catch (LabException e) {
+            if (e.kind() != LabException.Kind.UNAVAILABLE) {
                 throw e;
             }
             return String.valueOf(e.getMessage());
         }
     }
 
-    private void once(Sync sync) throws InterruptedException {
+    private void syncOnce(DnsSync sync) throws InterruptedException {
         var changes = sync.compare(members());
         changes.added().forEach(it -> run.print("+ " + it.toString().replaceAll("\\s+", " ")));
         changes.removed().forEach(it -> run.print("- " + it.toString().replaceAll("\\s+", " ")));
@@ -89,26 +89,26 @@ final class DnsSyncCommand implements Callable<Integer> {
             sync.apply(changes);
         }
         if (!watch && changes.none()) {
-            run.tell("DNS matches the membership");
+            run.printErr("DNS matches the membership");
         }
     }
 
-    private List<Member> members() {
+    private List<RemoteMember> members() {
         var urls = endpoints.orThoseOf(lab);
         if (urls.isEmpty()) {
-            throw Given.wrong("no lab exists: specify the cluster with --endpoints");
+            throw OptionValues.invalid("no lab exists: specify the cluster with --endpoints");
         }
         try {
-            return new Cluster(urls, LIMIT).members();
+            return new GatewayCluster(urls, TIMEOUT).members();
         } catch (IOException e) {
-            throw failed(Reason.of(e), e);
-        } catch (ClusterRefused e) {
+            throw failed(IoErrors.describe(e), e);
+        } catch (GatewayException e) {
             throw failed(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private static LabFailure failed(String why, Exception cause) {
-        return new LabFailure(
-                LabFailure.Kind.UNAVAILABLE, "cannot list the members: " + why, cause);
+    private static LabException failed(String why, Exception cause) {
+        return new LabException(
+                LabException.Kind.UNAVAILABLE, "cannot list the members: " + why, cause);
     }
 }

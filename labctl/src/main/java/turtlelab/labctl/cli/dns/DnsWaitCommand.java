@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.dns.AwaitRecords;
-import turtlelab.labctl.dns.AwaitRecords.Observer;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.dns.DnsReadinessCheck;
+import turtlelab.labctl.dns.DnsReadinessCheck.Observer;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl dns wait}. */
@@ -29,7 +29,7 @@ import turtlelab.labctl.lab.LiveLab;
         })
 final class DnsWaitCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
     @Mixin private final LabOptions lab = new LabOptions();
     @Mixin private final DnsOptions options = new DnsOptions();
 
@@ -58,16 +58,16 @@ final class DnsWaitCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        Given.atLeast(1, "--expect", expect);
-        Given.atLeast(1, "--timeout", timeout);
-        interval.ifPresent(it -> Given.atLeast(1, "--interval", it));
-        var patience =
-                new AwaitRecords.Patience(
+        OptionValues.atLeast(1, "--expect", expect);
+        OptionValues.atLeast(1, "--timeout", timeout);
+        interval.ifPresent(it -> OptionValues.atLeast(1, "--interval", it));
+        var polling =
+                new DnsReadinessCheck.Polling(
                         Duration.ofSeconds(timeout),
                         Duration.ofSeconds(interval.orElse(Math.min(5, options.ttl()))));
-        var time = run.session().surroundings().time();
-        new AwaitRecords(options.domain(), expect, time).run(observers(), patience, run::tell);
-        run.tell("every resolver sees %d targets".formatted(expect));
+        var time = run.session().context().time();
+        new DnsReadinessCheck(options.domain(), expect, time).run(observers(), polling, run::printErr);
+        run.printErr("every resolver sees %d targets".formatted(expect));
         return ExitCodes.OK;
     }
 
@@ -77,7 +77,7 @@ final class DnsWaitCommand implements Callable<Integer> {
             observers.add(new Observer(address, options.dns(Optional.of(address))));
         }
         if (from.isEmpty()) {
-            lab.ifRaised().ifPresent(live -> observers.addAll(nodes(live)));
+            lab.find().ifPresent(live -> observers.addAll(nodes(live)));
         }
         if (observers.isEmpty()) {
             observers.add(new Observer("this machine", options.dns(Optional.empty())));
@@ -87,7 +87,7 @@ final class DnsWaitCommand implements Callable<Integer> {
 
     private List<Observer> nodes(LiveLab live) {
         return live.lab().nodes().stream()
-                .map(node -> Optional.of(live.driver().place(node).address()))
+                .map(node -> Optional.of(live.driver().location(node).address()))
                 .map(address -> new Observer(address.get(), options.dns(address)))
                 .toList();
     }

@@ -18,15 +18,15 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import turtlelab.drivers.exec.CtrlC;
+import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.join.base.Json;
 import turtlelab.judge.history.HistoryFile;
 import turtlelab.judge.report.HtmlReport;
 import turtlelab.judge.report.JsonReport;
 import turtlelab.judge.report.TextReport;
-import turtlelab.judge.rule.Judge;
+import turtlelab.judge.rule.Checker;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
 
 /** {@code labctl check}. */
@@ -44,11 +44,11 @@ import turtlelab.labctl.cli.open.LabOptions;
         })
 public final class CheckCommand implements Callable<Integer> {
 
-    private static final Set<String> FOR_FILES = Set.of("--html", "--json");
+    private static final Set<String> OFFLINE_OPTIONS = Set.of("--html", "--json");
 
     @Mixin private final LabOptions options = new LabOptions();
     @Mixin private final RecordOptions recording = new RecordOptions();
-    @Spec private @Nullable CommandSpec verb;
+    @Spec private @Nullable CommandSpec spec;
 
     @Parameters(
             arity = "0..1",
@@ -74,17 +74,17 @@ public final class CheckCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            return recorded == null ? recordAndJudge() : judgeAgain(recorded);
-        } catch (HistoryFile.Damaged e) {
-            throw Given.wrong(String.valueOf(e.getMessage()));
+            return recorded == null ? recordAndCheck() : checkRecorded(recorded);
+        } catch (HistoryFile.CorruptException e) {
+            throw OptionValues.invalid(String.valueOf(e.getMessage()));
         } catch (FileAlreadyExistsException e) {
-            throw Given.wrong(e.getFile() + " already exists: name another file with --history");
+            throw OptionValues.invalid(e.getFile() + " already exists: name another file with --history");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private int recordAndJudge() throws IOException, InterruptedException {
+    private int recordAndCheck() throws IOException, InterruptedException {
         var file =
                 history != null
                         ? history
@@ -93,12 +93,12 @@ public final class CheckCommand implements Callable<Integer> {
                                         .formatted(LocalDateTime.now(ZoneId.systemDefault())));
         var err = options.session().streams().err();
         try (var _ =
-                CtrlC.interruptsThisThread(
+                CtrlCHandler.interruptsThisThread(
                         () ->
                                 err.println(
                                         "labctl: interrupted; healing, then checking the history"))) {
-            recording.record(options, here(file));
-            return judge(
+            recording.record(options, resolve(file));
+            return check(
                     file,
                     Optional.of(
                             html != null
@@ -109,26 +109,26 @@ public final class CheckCommand implements Callable<Integer> {
         }
     }
 
-    private int judgeAgain(Path file) throws IOException {
+    private int checkRecorded(Path file) throws IOException {
         for (var option :
-                Objects.requireNonNull(verb).commandLine().getParseResult().matchedOptions()) {
-            if (!FOR_FILES.contains(option.longestName())) {
-                throw Given.wrong(
+                Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptions()) {
+            if (!OFFLINE_OPTIONS.contains(option.longestName())) {
+                throw OptionValues.invalid(
                         "%s is for a new recording: to write one into %s, use --history"
                                 .formatted(option.longestName(), file));
             }
         }
-        return judge(file, Optional.ofNullable(html));
+        return check(file, Optional.ofNullable(html));
     }
 
-    private int judge(Path file, Optional<Path> page) throws IOException {
+    private int check(Path file, Optional<Path> report) throws IOException {
         var streams = options.session().streams();
-        if (page.map(this::here).equals(Optional.of(here(file)))) {
-            throw Given.wrong(
+        if (report.map(this::resolve).equals(Optional.of(resolve(file)))) {
+            throw OptionValues.invalid(
                     "--html %s would overwrite the history: name another file".formatted(file));
         }
-        streams.err().println("Checking " + file + page.map(it -> "; the HTML report is " + it).orElse(""));
-        var verdict = Judge.verdictOn(new HistoryFile(here(file)));
+        streams.err().println("Checking " + file + report.map(it -> "; the HTML report is " + it).orElse(""));
+        var verdict = Checker.check(new HistoryFile(resolve(file)));
         if (json) {
             streams.out()
                     .println(Json.pretty(JsonReport.of(verdict).put("history", file.toString())));
@@ -136,17 +136,17 @@ public final class CheckCommand implements Callable<Integer> {
             TextReport.of(verdict, options.session().terminal().width())
                     .forEach(streams.out()::println);
         }
-        if (page.isPresent()) {
-            Files.writeString(here(page.get()), HtmlReport.of(verdict));
+        if (report.isPresent()) {
+            Files.writeString(resolve(report.get()), HtmlReport.of(verdict));
         }
-        return switch (verdict.standing()) {
+        return switch (verdict.validity()) {
             case KEPT -> ExitCodes.OK;
             case BROKEN -> ExitCodes.CHECK_FAILED;
-            case UNPROVED, UNTRIED -> ExitCodes.NOTHING_PROVED;
+            case UNPROVED, UNTRIED -> ExitCodes.INCONCLUSIVE;
         };
     }
 
-    private Path here(Path file) {
+    private Path resolve(Path file) {
         return options.session().folder().resolve(file).normalize();
     }
 }

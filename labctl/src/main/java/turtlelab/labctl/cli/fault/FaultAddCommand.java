@@ -16,13 +16,13 @@ import picocli.CommandLine.Parameters;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.PrintedFaults;
-import turtlelab.labctl.fault.Faults;
-import turtlelab.labctl.fault.QuorumAtStake;
+import turtlelab.labctl.cli.open.FaultPrinter;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.QuorumAtRiskException;
 import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.Kind;
-import turtlelab.labctl.fault.kind.Wish;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl fault add}. */
 @Command(
@@ -43,7 +43,7 @@ final class FaultAddCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
     @Parameters(arity = "1..*", paramLabel = "ARG", description = "KIND [NODES] [AMOUNT]")
-    private List<String> words = List.of();
+    private List<String> args = List.of();
 
     @Option(
             names = "--for",
@@ -55,7 +55,7 @@ final class FaultAddCommand implements Callable<Integer> {
             names = "--one-way",
             paramLabel = "in|out",
             description = "Affect only traffic into, or out of, the first group.")
-    private @Nullable String way;
+    private @Nullable String direction;
 
     @Option(
             names = "--jitter",
@@ -79,54 +79,54 @@ final class FaultAddCommand implements Callable<Integer> {
     private boolean json;
 
     /**
- * Makes {@code -10m} a positional argument; {@link Wish} rejects unknown options.
+ * Makes {@code -10m} a positional argument; {@link FaultSpec} rejects unknown options.
  */
     static final class NegativeAmounts implements IModelTransformer {
         @Override
-        public CommandSpec transform(CommandSpec verb) {
-            verb.parser().unmatchedOptionsArePositionalParams(true);
-            return verb;
+        public CommandSpec transform(CommandSpec command) {
+            command.parser().unmatchedOptionsArePositionalParams(true);
+            return command;
         }
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        var wish =
-                Wish.parse(
-                        String.join(" ", words)
-                                + said("for", length)
-                                + said("one-way", way)
-                                + said("jitter", jitter)
-                                + said("every", every)
+        var spec =
+                FaultSpec.parse(
+                        String.join(" ", args)
+                                + formatOption("for", length)
+                                + formatOption("one-way", direction)
+                                + formatOption("jitter", jitter)
+                                + formatOption("every", every)
                                 + (clients ? " --clients" : ""));
-        var faults = new Faults(options.raised(), Progress.silent());
+        var faultInjector = new FaultInjector(options.existing(), ProgressReporter.silent());
         Fault fault;
         try {
-            fault = faults.add(wish, force);
-        } catch (QuorumAtStake e) {
-            if (!isMeant(e.warning())) {
+            fault = faultInjector.add(spec, force);
+        } catch (QuorumAtRiskException e) {
+            if (!confirm(e.warning())) {
                 throw e;
             }
-            fault = faults.add(wish, true);
+            fault = faultInjector.add(spec, true);
         }
         var streams = options.session().streams();
         streams.out()
                 .println(
                         json
-                                ? Json.pretty(PrintedFaults.json(fault))
-                                : PrintedFaults.line(fault, fault.since()));
-        if (fault.kind().effect() == Kind.Effect.NAMES) {
+                                ? Json.pretty(FaultPrinter.json(fault))
+                                : FaultPrinter.line(fault, fault.since()));
+        if (fault.kind().effect() == FaultKind.Effect.DNS) {
             streams.err()
                     .println("It acts on a `labctl dns serve` that runs in this lab's folder.");
         }
         return ExitCodes.OK;
     }
 
-    private static String said(String option, @Nullable String value) {
+    private static String formatOption(String option, @Nullable String value) {
         return value == null ? "" : " --" + option + " " + value;
     }
 
-    private boolean isMeant(String warning) {
+    private boolean confirm(String warning) {
         var streams = options.session().streams();
         if (!options.session().terminal().live()) {
             return false;

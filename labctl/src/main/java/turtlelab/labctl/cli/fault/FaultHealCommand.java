@@ -8,12 +8,12 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.fault.Book;
-import turtlelab.labctl.fault.Faults;
+import turtlelab.labctl.fault.FaultStore;
+import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.kind.Fault;
-import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.labctl.fault.kind.FaultKind;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl fault heal}. */
@@ -36,21 +36,21 @@ final class FaultHealCommand implements Callable<Integer> {
             arity = "0..*",
             paramLabel = "FAULT",
             description = "Numbers, as `labctl fault list` shows them; or a kind and a node.")
-    private List<String> words = List.of();
+    private List<String> args = List.of();
 
     @Option(names = "--all", description = "Heal all faults.")
     private boolean all;
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
-        var which = isByName() ? named(lab) : numbered(new Book(lab.lodge()).read());
-        if (lab.lodge().isDeserted()) {
-            lab.lodge().summon();
+        var lab = options.existing();
+        var filter = isByName() ? named(lab) : numbered(new FaultStore(lab.faultDaemon()).read());
+        if (lab.faultDaemon().hasDied()) {
+            lab.faultDaemon().ensureRunning();
         }
         List<Fault> healed;
         try (var progress = options.session().progress("`labctl fault heal --all` continues.")) {
-            healed = new Faults(lab, progress).heal(which);
+            healed = new FaultInjector(lab, progress).heal(filter);
         }
         var out = options.session().streams().out();
         healed.forEach(it -> out.printf("fault %d is healed: %s%n", it.id(), it.words()));
@@ -61,30 +61,30 @@ final class FaultHealCommand implements Callable<Integer> {
     }
 
     private boolean isByName() {
-        return !words.stream().allMatch(it -> it.matches("[-+]?[0-9]{1,9}"));
+        return !args.stream().allMatch(it -> it.matches("[-+]?[0-9]{1,9}"));
     }
 
     private Predicate<Fault> named(LiveLab lab) {
-        if (all || words.size() != 2) {
-            throw Given.wrong(
+        if (all || args.size() != 2) {
+            throw OptionValues.invalid(
                     "name numbers of `labctl fault list`, or one kind and one node: `labctl fault"
                             + " heal delay turtle1`");
         }
-        var kind = Kind.parse(words.getFirst());
-        var node = lab.lab().node(words.getLast()).name();
-        return it -> it.kind() == kind && it.centresOn(node);
+        var kind = FaultKind.parse(args.getFirst());
+        var node = lab.lab().node(args.getLast()).name();
+        return it -> it.kind() == kind && it.targets(node);
     }
 
-    private Predicate<Fault> numbered(Book.Page page) {
-        var ids = words.stream().map(Integer::valueOf).toList();
-        long listed = page.faults().stream().filter(it -> !it.hidden()).count();
+    private Predicate<Fault> numbered(FaultStore.Contents state) {
+        var ids = args.stream().map(Integer::valueOf).toList();
+        long listed = state.faults().stream().filter(it -> !it.hidden()).count();
         if (!all && ids.isEmpty() && listed > 1) {
-            throw Given.wrong(
+            throw OptionValues.invalid(
                     "several faults are active: name one of `labctl fault list`, or pass --all");
         }
         for (int id : ids) {
-            if (id < 1 || id > page.lastId()) {
-                throw Given.wrong(
+            if (id < 1 || id > state.lastId()) {
+                throw OptionValues.invalid(
                         "there was never a fault %d: see `labctl fault list`".formatted(id));
             }
         }

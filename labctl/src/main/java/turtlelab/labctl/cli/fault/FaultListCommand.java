@@ -15,15 +15,15 @@ import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.PrintedFaults;
-import turtlelab.labctl.fault.Faults;
-import turtlelab.labctl.fault.Means;
-import turtlelab.labctl.fault.kind.Kind;
-import turtlelab.labctl.incident.Dossier;
-import turtlelab.labctl.render.Progress;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.cli.open.FaultPrinter;
+import turtlelab.labctl.fault.FaultInjector;
+import turtlelab.labctl.fault.SupportedFaults;
+import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.incident.IncidentStore;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.render.TerminalTable;
 import turtlelab.labctl.script.RandomScript;
-import turtlelab.labctl.script.Shelf;
+import turtlelab.labctl.script.ScriptCatalog;
 
 /** {@code labctl fault list}. */
 @Command(
@@ -35,7 +35,7 @@ import turtlelab.labctl.script.Shelf;
             "  labctl fault list --kinds --engine etcd"
         })
 final class FaultListCommand implements Callable<Integer> {
-    private static final String SECRET =
+    private static final String INCIDENT_NOTICE =
             "What the incident has broken is not listed. `labctl fault heal KIND NODE` repairs a"
                     + " link or a clock that you can name.";
 
@@ -54,38 +54,38 @@ final class FaultListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var lines = kinds ? kinds() : scripts ? scripts() : inForce();
+        var lines = kinds ? kinds() : scripts ? scripts() : active();
         (json ? List.of(Json.pretty(all)) : lines)
                 .forEach(options.session().streams().out()::println);
         return ExitCodes.OK;
     }
 
-    private List<String> inForce() {
-        var lab = options.raised();
-        new Faults(lab, Progress.silent()).inForce().forEach(it -> all.add(PrintedFaults.json(it)));
-        var lines = PrintedFaults.lines(lab);
-        if (new Dossier(lab.folder()).isAtHome()) {
-            return Stream.concat(lines.stream(), Stream.of(SECRET)).toList();
+    private List<String> active() {
+        var lab = options.existing();
+        new FaultInjector(lab, ProgressReporter.silent()).active().forEach(it -> all.add(FaultPrinter.json(it)));
+        var lines = FaultPrinter.lines(lab);
+        if (new IncidentStore(lab.folder()).isOpenInThisLab()) {
+            return Stream.concat(lines.stream(), Stream.of(INCIDENT_NOTICE)).toList();
         }
         return lines.isEmpty() ? List.of("No fault is active.") : lines;
     }
 
     private List<String> kinds() {
-        var means = new Means(options.planned(Optional.empty()));
-        var table = new Table("FAULT", "WHAT HAPPENS", "HERE");
-        var places = new LinkedHashMap<String, List<String>>();
-        for (var kind : Kind.values()) {
-            table.row(kind.usage(), kind.meaning(), means.allow(kind) ? "yes" : "no");
-            places.computeIfAbsent(Means.where(kind), _ -> new ArrayList<>()).add(kind.label());
+        var supported = new SupportedFaults(options.planned(Optional.empty()));
+        var table = new TerminalTable("FAULT", "WHAT HAPPENS", "HERE");
+        var byRequirement = new LinkedHashMap<String, List<String>>();
+        for (var kind : FaultKind.values()) {
+            table.row(kind.usage(), kind.description(), supported.supports(kind) ? "yes" : "no");
+            byRequirement.computeIfAbsent(SupportedFaults.supportedBy(kind), _ -> new ArrayList<>()).add(kind.label());
             all.addObject()
                     .put("kind", kind.toString())
                     .put("usage", kind.usage())
-                    .put("meaning", kind.meaning())
-                    .put("possible", means.allow(kind))
-                    .put("with", Means.where(kind));
+                    .put("meaning", kind.description())
+                    .put("possible", supported.supports(kind))
+                    .put("with", SupportedFaults.supportedBy(kind));
         }
         var lines = new ArrayList<>(table.lines(options.session().terminal().width()));
-        places.forEach(
+        byRequirement.forEach(
                 (where, names) ->
                         lines.addAll(
                                 List.of(
@@ -101,10 +101,10 @@ final class FaultListCommand implements Callable<Integer> {
                         Map.of(
                                 RandomScript.NAME,
                                 "Random faults; the same for the same --seed."));
-        new Shelf(options.session().folder())
-                .shipped()
+        new ScriptCatalog(options.session().folder())
+                .builtIn()
                 .forEach(it -> about.put(it.name(), it.about()));
-        var table = new Table("SCRIPT", "WHAT HAPPENS");
+        var table = new TerminalTable("SCRIPT", "WHAT HAPPENS");
         about.forEach(
                 (name, what) -> {
                     table.row(name, what);

@@ -5,12 +5,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.drivers.exec.CtrlC;
+import turtlelab.drivers.exec.CtrlCHandler;
 import turtlelab.join.base.Deadline;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.script.Crier;
-import turtlelab.labctl.script.Player;
+import turtlelab.labctl.script.FaultListener;
+import turtlelab.labctl.script.ScriptRunner;
 
 /** {@code labctl fault script}. */
 @Command(
@@ -28,7 +28,7 @@ import turtlelab.labctl.script.Player;
 final class FaultScriptCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final ScriptOptions how = new ScriptOptions();
+    @Mixin private final ScriptOptions scripting = new ScriptOptions();
 
     @Parameters(
             paramLabel = "SCRIPT",
@@ -42,21 +42,21 @@ final class FaultScriptCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         var streams = options.session().streams();
         if (show) {
-            streams.out().print(how.text(name, options));
+            streams.out().print(scripting.text(name, options));
             return ExitCodes.OK;
         }
-        var script = how.script(name, options);
-        var lab = options.raised();
+        var script = scripting.script(name, options);
+        var lab = options.existing();
         streams.out().println(script.about().isEmpty() ? script.name() : script.about());
         try (var _ =
-                        CtrlC.interruptsThisThread(
+                        CtrlCHandler.interruptsThisThread(
                                 () -> streams.err().println("labctl: interrupted; healing"));
-                var _ = new Crier(lab, streams.out()::println)) {
-            new Player(lab, () -> {})
-                    .play(
+                var _ = new FaultListener(lab, streams.out()::println)) {
+            new ScriptRunner(lab, () -> {})
+                    .run(
                             script,
-                            how.force(),
-                            Deadline.in(how.length(name).orElse(Player.WHOLE), lab.time()));
+                            scripting.force(),
+                            Deadline.in(scripting.length(name).orElse(ScriptRunner.UNLIMITED), lab.time()));
         }
         return ExitCodes.OK;
     }

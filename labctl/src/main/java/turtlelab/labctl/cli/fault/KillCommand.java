@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.Kill;
+import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl kill}. */
@@ -12,12 +12,12 @@ import turtlelab.labctl.lab.LiveLab;
         description =
                 "The disk stays as it is; `labctl start NODE` or `labctl up` brings the node back.",
         footer = {"%nExamples:", "  labctl kill turtle2", "  labctl kill leader"})
-public final class KillCommand extends DaemonVerb {
+public final class KillCommand extends DaemonCommand {
 
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
-        boolean runs = lab.process(node).isPresent();
-        new Kill(lab, node).strike();
-        return runs ? "killed" : "not running";
+        boolean running = lab.process(node).isPresent();
+        new KillFault(lab, node).inject();
+        return running ? "killed" : "not running";
     }
 }

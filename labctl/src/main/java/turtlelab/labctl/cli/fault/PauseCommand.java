@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.Pause;
+import turtlelab.labctl.fault.PauseFault;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl pause}. */
@@ -11,12 +11,12 @@ import turtlelab.labctl.lab.LiveLab;
         header = "Pause daemons with SIGSTOP; their sockets stay open.",
         description = "`labctl resume NODE` resumes them, unaware that time has passed.",
         footer = {"%nExamples:", "  labctl pause turtle2", "  labctl pause leader"})
-public final class PauseCommand extends DaemonVerb {
+public final class PauseCommand extends DaemonCommand {
 
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         var before = lab.process(node);
-        new Pause(lab, node).strike();
+        new PauseFault(lab, node).inject();
         return before.map(it -> it.paused() ? "paused already" : "paused").orElse("not running");
     }
 }

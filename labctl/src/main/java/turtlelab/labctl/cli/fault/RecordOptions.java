@@ -10,18 +10,18 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.judge.history.HistoryWriter;
-import turtlelab.judge.load.Plan;
-import turtlelab.judge.load.Recording;
+import turtlelab.judge.load.RecordingPlan;
+import turtlelab.judge.load.HistoryRecorder;
 import turtlelab.judge.load.Workload;
-import turtlelab.judge.member.Sin;
-import turtlelab.labctl.check.Subject;
-import turtlelab.labctl.check.Trial;
+import turtlelab.judge.member.Anomaly;
+import turtlelab.labctl.check.CheckTarget;
+import turtlelab.labctl.check.CheckRun;
 import turtlelab.labctl.cli.open.ClientVariables;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.script.Script;
+import turtlelab.labctl.script.FaultScript;
 
 /**
  * The recording options of {@code labctl check}, and the code that runs the recording.
@@ -31,11 +31,11 @@ final class RecordOptions {
     /**
  * A long run is rate-limited to this many operations, which can be checked in labctl's heap.
  */
-    private static final double MOST_OPERATIONS = 1e6;
+    private static final double MAX_OPERATIONS = 1e6;
 
-    private static final int MOST_CLIENTS = 64;
+    private static final int MAX_CLIENTS = 64;
 
-    @Mixin private final ScriptOptions how = new ScriptOptions();
+    @Mixin private final ScriptOptions scripting = new ScriptOptions();
 
     @Option(
             names = "--faults",
@@ -63,7 +63,7 @@ final class RecordOptions {
             paramLabel = "NAME",
             description =
                     "Inject an anomaly on the client side, to see how a violation is reported: ${COMPLETION-CANDIDATES}.")
-    private @Nullable Sin sin;
+    private @Nullable Anomaly anomaly;
 
     @Option(
             names = "--endpoints",
@@ -88,79 +88,79 @@ final class RecordOptions {
 
     /** Writes a complete history to a new file. An interrupt ends the load early. */
     void record(LabOptions lab, Path file) throws IOException, InterruptedException {
-        var subject = subject(lab);
-        subject.lab().ifPresent(it -> it.lodge().requireFullSpeed("a check would prove nothing"));
-        var script = faults.isEmpty() ? Script.NONE : how.script(faults, lab);
-        var plan = plan(subject, script);
+        var target = target(lab);
+        target.lab().ifPresent(it -> it.faultDaemon().requireFullSpeed("a check would prove nothing"));
+        var script = faults.isEmpty() ? FaultScript.NONE : scripting.script(faults, lab);
+        var plan = plan(target, script);
         var err = lab.session().streams().err();
-        var time = lab.session().surroundings().time();
+        var time = lab.session().context().time();
         try (var history = new HistoryWriter(file);
-                var recording =
-                        new Recording(
-                                subject.connect(
+                var recorder =
+                        new HistoryRecorder(
+                                target.connect(
                                         prefix.endsWith("/") ? prefix : prefix + "/",
-                                        Optional.ofNullable(sin)),
+                                        Optional.ofNullable(anomaly)),
                                 history,
                                 time,
                                 new SplittableRandom())) {
             err.println(plan.title() + " Recording.");
-            recording.begin(plan);
-            var trial = new Trial(recording, time, err::println);
+            recorder.begin(plan);
+            var run = new CheckRun(recorder, time, err::println);
             try {
-                if (subject.lab().isPresent()) {
-                    trial.play(
-                            subject.lab().get(),
+                if (target.lab().isPresent()) {
+                    run.runScript(
+                            target.lab().get(),
                             script,
-                            new Trial.Terms(how.length(faults), plan.recovery(), how.force()));
+                            new CheckRun.Options(scripting.length(faults), plan.recovery(), scripting.force()));
                 } else {
-                    trial.goOnFor(how.length(faults).orElseThrow());
+                    run.continueFor(scripting.length(faults).orElseThrow());
                 }
             } catch (InterruptedException _) {
-                recording.brokenOff("interrupted by the user");
+                recorder.aborted("interrupted by the user");
             }
             var _ = Thread.interrupted(); // healing may have left it set
             err.println("Waiting for all members to catch up.");
-            recording.end();
-        } catch (Recording.CannotBegin e) {
+            recorder.end();
+        } catch (HistoryRecorder.StartException e) {
             Files.delete(file);
-            throw new LabFailure(LabFailure.Kind.REFUSED, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.REFUSED, String.valueOf(e.getMessage()), e);
         }
     }
 
-    private Subject subject(LabOptions lab) {
+    private CheckTarget target(LabOptions lab) {
         if (!endpoints.isEmpty() && !faults.isEmpty()) {
-            throw Given.wrong(
+            throw OptionValues.invalid(
                     "--faults needs a lab: with --endpoints, break the cluster yourself while it is"
                             + " checked");
         }
         if (prefix.matches("/*")) {
-            throw Given.wrong("--prefix: use a name that nobody else uses, such as my-check/");
+            throw OptionValues.invalid("--prefix: use a name that nobody else uses, such as my-check/");
         }
         return endpoints.isEmpty()
-                ? Subject.of(lab.raised())
-                : Subject.at(
-                        endpoints.stream().map(Given::url).toList(),
+                ? CheckTarget.of(lab.existing())
+                : CheckTarget.at(
+                        endpoints.stream().map(OptionValues::url).toList(),
                         ClientVariables.files(lab.session().environment()).read());
     }
 
-    private Plan plan(Subject subject, Script script) {
-        if (clients < 1 || clients > MOST_CLIENTS) {
-            throw Given.wrong("--clients %d: use 1 to %d".formatted(clients, MOST_CLIENTS));
+    private RecordingPlan plan(CheckTarget target, FaultScript script) {
+        if (clients < 1 || clients > MAX_CLIENTS) {
+            throw OptionValues.invalid("--clients %d: use 1 to %d".formatted(clients, MAX_CLIENTS));
         }
         var title =
                 "%s; faults: %s%s."
                         .formatted(
-                                subject.title(),
+                                target.title(),
                                 script.name(),
-                                sin == null
+                                anomaly == null
                                         ? ""
-                                        : "; anomaly injected on the client side: " + sin);
+                                        : "; anomaly injected on the client side: " + anomaly);
         var wanted = workloads.isEmpty() ? script.workloads() : Set.copyOf(workloads);
-        return new Plan(
+        return new RecordingPlan(
                 title,
-                wanted.isEmpty() ? Workload.usual() : wanted,
+                wanted.isEmpty() ? Workload.defaults() : wanted,
                 clients,
-                MOST_OPERATIONS / (how.length(faults).orElse(script.length()).toSeconds() + 10.0),
-                recovery == null ? subject.recovery() : Given.duration("--recovery", recovery));
+                MAX_OPERATIONS / (scripting.length(faults).orElse(script.length()).toSeconds() + 10.0),
+                recovery == null ? target.recovery() : OptionValues.duration("--recovery", recovery));
     }
 }

@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.fault;
 
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.fault.Pause;
+import turtlelab.labctl.fault.PauseFault;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl resume}. */
@@ -11,12 +11,12 @@ import turtlelab.labctl.lab.LiveLab;
         header = "Resume paused daemons with SIGCONT.",
         description = "Daemons that are not paused are left alone.",
         footer = {"%nExamples:", "  labctl resume turtle2"})
-public final class ResumeCommand extends DaemonVerb {
+public final class ResumeCommand extends DaemonCommand {
 
     @Override
     String act(LiveLab lab, NodeSpec node) throws InterruptedException {
         var before = lab.process(node);
-        new Pause(lab, node).heal();
+        new PauseFault(lab, node).heal();
         return before.map(it -> it.paused() ? "resumed" : "was not paused").orElse("not running");
     }
 }

@@ -5,20 +5,20 @@ import java.util.Optional;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.fault.Means;
-import turtlelab.labctl.fault.kind.Kind;
+import turtlelab.labctl.fault.SupportedFaults;
+import turtlelab.labctl.fault.kind.FaultKind;
 import turtlelab.labctl.script.RandomScript;
-import turtlelab.labctl.script.Script;
-import turtlelab.labctl.script.Shelf;
+import turtlelab.labctl.script.FaultScript;
+import turtlelab.labctl.script.ScriptCatalog;
 
 /**
  * The options for loading and running a fault script.
  */
 final class ScriptOptions {
 
-    static final Duration USUAL_LENGTH = Duration.ofSeconds(60);
+    static final Duration DEFAULT_DURATION = Duration.ofSeconds(60);
 
     @Option(
             names = "--for",
@@ -44,12 +44,12 @@ final class ScriptOptions {
  */
     Optional<Duration> length(String name) {
         if (length == null) {
-            return Optional.of(USUAL_LENGTH)
+            return Optional.of(DEFAULT_DURATION)
                     .filter(_ -> name.isEmpty() || name.equals(RandomScript.NAME));
         }
-        var given = Given.duration("--for", length);
+        var given = OptionValues.duration("--for", length);
         if (given.toSeconds() < 1 || given.compareTo(Duration.ofDays(1)) > 0) {
-            throw Given.wrong("--for %s: use a time from 1s to 24h".formatted(length));
+            throw OptionValues.invalid("--for %s: use a time from 1s to 24h".formatted(length));
         }
         return Optional.of(given);
     }
@@ -57,9 +57,9 @@ final class ScriptOptions {
     /**
  * Loads a script, and checks that the current lab supports it.
  */
-    Script script(String name, LabOptions lab) {
-        var means = new Means(lab.raised());
-        if (name.equals("power-cut") && !means.allow(Kind.POWER_LOSS)) {
+    FaultScript script(String name, LabOptions lab) {
+        var supported = new SupportedFaults(lab.existing());
+        if (name.equals("power-cut") && !supported.supports(FaultKind.POWER_LOSS)) {
             lab.session()
                     .streams()
                     .err()
@@ -68,20 +68,20 @@ final class ScriptOptions {
         }
         var script =
                 name.equals(RandomScript.NAME)
-                        ? random(means).script()
-                        : new Shelf(lab.session().folder()).script(name);
-        script.checkFor(means);
+                        ? random(supported).script()
+                        : new ScriptCatalog(lab.session().folder()).script(name);
+        script.checkFor(supported);
         return script;
     }
 
     String text(String name, LabOptions lab) {
         return name.equals(RandomScript.NAME)
-                ? random(new Means(lab.raised())).text()
-                : new Shelf(lab.session().folder()).text(name);
+                ? random(new SupportedFaults(lab.existing())).text()
+                : new ScriptCatalog(lab.session().folder()).text(name);
     }
 
-    private RandomScript random(Means means) {
+    private RandomScript random(SupportedFaults supported) {
         return new RandomScript(
-                seed, length(RandomScript.NAME).orElseThrow(), it -> means.objection(it).isEmpty());
+                seed, length(RandomScript.NAME).orElseThrow(), it -> supported.unsupportedReason(it).isEmpty());
     }
 }

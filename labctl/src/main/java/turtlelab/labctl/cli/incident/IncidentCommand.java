@@ -38,7 +38,7 @@ public final class IncidentCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        new Pager(options, json).status();
+        new IncidentConsole(options, json).status();
         return ExitCodes.OK;
     }
 }

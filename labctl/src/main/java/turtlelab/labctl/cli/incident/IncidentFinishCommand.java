@@ -4,8 +4,8 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.incident.Account;
-import turtlelab.classroom.incident.Report;
+import turtlelab.classroom.incident.AttemptRecord;
+import turtlelab.classroom.incident.IncidentReport;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
@@ -28,23 +28,23 @@ final class IncidentFinishCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var pager = new Pager(options, json);
-        var duty = pager.duty();
+        var console = new IncidentConsole(options, json);
+        var incident = console.session();
         if (giveUp) {
-            var account = duty.giveUp();
-            pager.debrief(account);
-            return account.state() == Account.State.REPAIRED && account.lost() == 0
+            var summary = incident.giveUp();
+            console.printReport(summary);
+            return summary.state() == AttemptRecord.State.REPAIRED && summary.lost() == 0
                     ? ExitCodes.OK
                     : ExitCodes.CHECK_FAILED;
         }
-        var unmet = duty.finish();
+        var unmet = incident.finish();
         if (unmet.isEmpty()) {
-            pager.dossier().last().ifPresent(pager::debrief);
+            console.store().last().ifPresent(console::printReport);
             return ExitCodes.OK;
         }
-        pager.print(
+        console.print(
                 json
-                        ? Json.pretty(new Report(duty.account()).json().put("unmet", unmet.get()))
+                        ? Json.pretty(new IncidentReport(incident.report()).json().put("unmet", unmet.get()))
                         : unmet.get());
         return ExitCodes.CHECK_FAILED;
     }

@@ -3,15 +3,15 @@ package turtlelab.labctl.cli.incident;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.classroom.incident.Score;
-import turtlelab.classroom.incident.Sheet;
+import turtlelab.classroom.incident.IncidentScore;
+import turtlelab.classroom.incident.WrappedText;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 
 /** {@code labctl incident hint}. */
 @Command(
         name = "hint",
-        header = "Take the next hint, for " + Score.OF_A_HINT + " points.",
+        header = "Take the next hint, for " + IncidentScore.HINT_COST + " points.",
         description = "There are three; the last gives the fix. Reading them again is free.",
         footer = {"%nExample:", "  labctl incident hint"})
 final class IncidentHintCommand implements Callable<Integer> {
@@ -19,15 +19,15 @@ final class IncidentHintCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var pager = new Pager(options, false);
-        var duty = pager.duty();
-        var hints = duty.hint();
-        int all = duty.account().shift().incident().hints().size();
-        var sheet = new Sheet(pager.width());
+        var console = new IncidentConsole(options, false);
+        var session = console.session();
+        var hints = session.hint();
+        int all = session.report().shift().incident().hints().size();
+        var text = new WrappedText(console.width());
         for (int i = 0; i < hints.size(); i++) {
-            sheet.text("Hint %d of %d: ".formatted(i + 1, all), hints.get(i));
+            text.text("Hint %d of %d: ".formatted(i + 1, all), hints.get(i));
         }
-        sheet.lines().forEach(pager::print);
+        text.lines().forEach(console::print);
         return ExitCodes.OK;
     }
 }

@@ -6,11 +6,11 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.incident.Catalogue;
+import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl incident list}. */
 @Command(
@@ -18,16 +18,16 @@ import turtlelab.labctl.render.Table;
         header = "List the incidents and their pager messages.",
         footer = {"%nExample:", "  labctl incident list"})
 final class IncidentListCommand implements Callable<Integer> {
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     public Integer call() {
-        var table = new Table("NAME", "PAR", "PAGER MESSAGE");
+        var table = new TerminalTable("NAME", "PAR", "PAGER MESSAGE");
         var all = JsonNodeFactory.instance.arrayNode();
-        for (var incident : Catalogue.all()) {
+        for (var incident : IncidentCatalog.all()) {
             table.row(incident.name(), incident.par().toString(), incident.headline());
             all.addObject()
                     .put("name", incident.name())

@@ -4,9 +4,9 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
 
 /** {@code labctl incident report}. */
@@ -22,14 +22,14 @@ final class IncidentReportCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var pager = new Pager(options, json);
-        if (pager.dossier().isOpen()) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED,
+        var console = new IncidentConsole(options, json);
+        if (console.store().isOpen()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
                     "the incident is still open: run `labctl incident finish`, or add --give-up");
         }
         var none = "no incident has ended in this lab: `labctl incident start` begins one";
-        pager.debrief(pager.dossier().last().orElseThrow(() -> Given.wrong(none)));
+        console.printReport(console.store().last().orElseThrow(() -> OptionValues.invalid(none)));
         return ExitCodes.OK;
     }
 }

@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.incident;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 
@@ -19,16 +19,16 @@ final class IncidentSolveCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var pager = new Pager(options, false);
-        var verbs = AtTheLab.of(options, options.folder(), options.session().streams());
-        var left = pager.duty().solve(verbs::type);
-        if (left.isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNHEALTHY,
-                    left.get()
+        var console = new IncidentConsole(options, false);
+        var labctl = ScopedLabctl.of(options, options.folder(), options.session().streams());
+        var unresolved = console.session().solve(labctl::echoAndRun);
+        if (unresolved.isPresent()) {
+            throw new LabException(
+                    LabException.Kind.UNHEALTHY,
+                    unresolved.get()
                             + " See `labctl status`, or run `labctl incident finish --give-up`.");
         }
-        pager.print("Repaired. `labctl incident finish` explains the cause.");
+        console.print("Repaired. `labctl incident finish` explains the cause.");
         return ExitCodes.OK;
     }
 }

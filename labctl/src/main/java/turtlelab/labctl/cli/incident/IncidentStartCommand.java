@@ -11,13 +11,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.incident.Catalogue;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.classroom.incident.IncidentCatalog;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.incident.Belongings;
-import turtlelab.labctl.incident.Staging;
+import turtlelab.labctl.incident.LabReplacementGuard;
+import turtlelab.labctl.incident.IncidentLauncher;
 
 /** {@code labctl incident start}. */
 @Command(
@@ -31,7 +31,7 @@ import turtlelab.labctl.incident.Staging;
             "  labctl incident start --random --replace"
         })
 final class IncidentStartCommand implements Callable<Integer> {
-    private static final String BROKEN_OFF = "`labctl down` removes what was created.";
+    private static final String INTERRUPT_HINT = "`labctl down` removes what was created.";
 
     @Mixin private final LabOptions options = new LabOptions();
 
@@ -54,38 +54,38 @@ final class IncidentStartCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (random && !name.isEmpty()) {
-            throw Given.wrong("name an incident or pass --random, not both");
+            throw OptionValues.invalid("name an incident or pass --random, not both");
         }
         var chance = new SecureRandom();
-        var all = Catalogue.all();
-        var incident = name.isEmpty() ? all.get(chance.nextInt(all.size())) : Pager.named(name);
+        var all = IncidentCatalog.all();
+        var incident = name.isEmpty() ? all.get(chance.nextInt(all.size())) : IncidentConsole.named(name);
         var transcript = new ByteArrayOutputStream();
-        var verbs = AtTheLab.of(options, options.folder(), AtTheLab.into(transcript));
-        try (var progress = options.session().progress(BROKEN_OFF)) {
-            if (isToBeCleared()) {
+        var labctl = ScopedLabctl.of(options, options.folder(), ScopedLabctl.into(transcript));
+        try (var progress = options.session().progress(INTERRUPT_HINT)) {
+            if (mustRemoveLab()) {
                 progress.note("Removing the existing lab.");
-                if (verbs.run(List.of("down")) != ExitCodes.OK) {
-                    throw new LabFailure(
-                            LabFailure.Kind.UNAVAILABLE, transcript.toString(UTF_8).strip());
+                if (labctl.run(List.of("down")) != ExitCodes.OK) {
+                    throw new LabException(
+                            LabException.Kind.UNAVAILABLE, transcript.toString(UTF_8).strip());
                 }
             }
-            new Staging(options.planned(Optional.empty()), verbs, chance)
+            new IncidentLauncher(options.planned(Optional.empty()), labctl, chance)
                     .start(incident, name.isEmpty(), progress);
         }
-        new Pager(options, json).status();
+        new IncidentConsole(options, json).status();
         return ExitCodes.OK;
     }
 
-    private boolean isToBeCleared() throws InterruptedException {
-        var lab = options.ifRaised();
-        var worth =
+    private boolean mustRemoveLab() throws InterruptedException {
+        var lab = options.find();
+        var reasonToKeep =
                 lab.isEmpty() || replace
                         ? Optional.<String>empty()
-                        : new Belongings(lab.get()).worth();
-        if (worth.isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED,
-                    worth.get() + ": pass --replace to take the lab down, with all its data");
+                        : new LabReplacementGuard(lab.get()).reasonToKeep();
+        if (reasonToKeep.isPresent()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
+                    reasonToKeep.get() + ": pass --replace to take the lab down, with all its data");
         }
         return lab.isPresent();
     }

@@ -20,7 +20,7 @@ final class IncidentStatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        new Pager(options, json).status();
+        new IncidentConsole(options, json).status();
         return ExitCodes.OK;
     }
 }

@@ -10,12 +10,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.incident.Catalogue;
+import turtlelab.classroom.incident.IncidentCatalog;
 import turtlelab.classroom.incident.Incident;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
 import turtlelab.labctl.lab.Engine;
-import turtlelab.labctl.lab.action.SpareLab;
+import turtlelab.labctl.lab.action.TemporaryLab;
 
 /** {@code labctl incident test}. */
 @Command(
@@ -38,10 +38,10 @@ final class IncidentTestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var incidents =
-                names.isEmpty() ? Catalogue.all() : names.stream().map(Pager::named).toList();
+                names.isEmpty() ? IncidentCatalog.all() : names.stream().map(IncidentConsole::named).toList();
         int failed = 0;
         try (var progress = options.session().terminal().progress(options.session().streams());
-                var _ = SpareLab.closedAtCtrlC(progress)) {
+                var _ = TemporaryLab.closedAtCtrlC(progress)) {
             for (var incident : incidents) {
                 progress.note("Testing " + incident.name());
                 failed += passes(incident) ? 0 : 1;
@@ -52,23 +52,23 @@ final class IncidentTestCommand implements Callable<Integer> {
 
     private boolean passes(Incident incident) throws InterruptedException {
         var transcript = new ByteArrayOutputStream();
-        var time = options.session().surroundings().time();
+        var time = options.session().context().time();
         long began = time.nanos();
-        Optional<String> flaw;
-        try (var spare = SpareLab.open(Engine.TURTLED, HEAP, 3)) {
-            var verbs = AtTheLab.of(options, spare.live().folder(), AtTheLab.into(transcript));
-            flaw = new Proof(spare.live(), verbs).flawOf(incident);
+        Optional<String> failure;
+        try (var temporary = TemporaryLab.open(Engine.TURTLED, HEAP, 3)) {
+            var labctl = ScopedLabctl.of(options, temporary.live().folder(), ScopedLabctl.into(transcript));
+            failure = new IncidentSelfCheck(temporary.live(), labctl).firstFailure(incident);
         }
         var out = options.session().streams().out();
-        if (verbose || flaw.isPresent()) {
+        if (verbose || failure.isPresent()) {
             out.print(transcript.toString(UTF_8));
         }
         out.printf(
                 "%s %s (%d s)%s%n",
-                flaw.isEmpty() ? "ok    " : "FAILED",
+                failure.isEmpty() ? "ok    " : "FAILED",
                 incident.name(),
                 time.since(began).toSeconds(),
-                flaw.map(it -> ": " + it).orElse(""));
-        return flaw.isEmpty();
+                failure.map(it -> ": " + it).orElse(""));
+        return failure.isEmpty();
     }
 }

@@ -8,8 +8,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.install.Shell;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.install.CompletionShell;
 
 /** {@code labctl completion}. */
 @Command(
@@ -18,17 +18,17 @@ import turtlelab.labctl.install.Shell;
         footer = {"%nExample:", "  labctl completion bash"})
 public final class CompletionCommand implements Runnable {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Parameters(paramLabel = "SHELL", description = "${COMPLETION-CANDIDATES}.")
-    private Shell shell = Shell.BASH;
+    private CompletionShell shell = CompletionShell.BASH;
 
-    @Spec private @Nullable CommandSpec verb;
+    @Spec private @Nullable CommandSpec spec;
 
     @Override
     public void run() {
-        if (verb != null) {
-            var script = shell.script(Grammar.of(verb.root()));
+        if (spec != null) {
+            var script = shell.script(CompletionTreeBuilder.of(spec.root()));
             run.session().streams().out().writeBytes(script.getBytes(UTF_8));
         }
     }

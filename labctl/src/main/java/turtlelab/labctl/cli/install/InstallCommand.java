@@ -7,8 +7,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.install.Advice;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.install.ShellSetupHints;
 
 /** {@code labctl install}. */
 @Command(
@@ -19,20 +19,20 @@ import turtlelab.labctl.install.Advice;
         footer = {"%nExample:", "  labctl install"})
 public final class InstallCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
-    @Spec private @Nullable CommandSpec verb;
+    @Spec private @Nullable CommandSpec spec;
 
     @Override
     public Integer call() {
-        var launcher = OwnLauncher.find();
-        if (launcher.isEmpty() || verb == null) {
-            run.tell(OwnLauncher.PACKAGED);
+        var launcher = CheckoutLauncher.find();
+        if (launcher.isEmpty() || spec == null) {
+            run.printErr(CheckoutLauncher.PACKAGED);
             return ExitCodes.OK;
         }
-        var installation = OwnLauncher.installation(launcher.get(), run.session().environment());
-        installation.install(Grammar.of(verb.root())).forEach(it -> run.print("installed " + it));
-        new Advice(installation.places(), run.session().environment()).lines().forEach(run::tell);
+        var installer = CheckoutLauncher.installation(launcher.get(), run.session().environment());
+        installer.install(CompletionTreeBuilder.of(spec.root())).forEach(it -> run.print("installed " + it));
+        new ShellSetupHints(installer.paths(), run.session().environment()).lines().forEach(run::printErr);
         return ExitCodes.OK;
     }
 }

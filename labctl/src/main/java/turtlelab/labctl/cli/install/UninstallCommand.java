@@ -4,7 +4,7 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.SessionMixin;
 
 /** {@code labctl uninstall}. */
 @Command(
@@ -14,20 +14,20 @@ import turtlelab.labctl.cli.open.ThisRun;
         footer = {"%nExample:", "  labctl uninstall"})
 public final class UninstallCommand implements Callable<Integer> {
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Override
     public Integer call() {
-        var launcher = OwnLauncher.find();
+        var launcher = CheckoutLauncher.find();
         if (launcher.isEmpty()) {
-            run.tell(OwnLauncher.PACKAGED);
+            run.printErr(CheckoutLauncher.PACKAGED);
             return ExitCodes.OK;
         }
         var removed =
-                OwnLauncher.installation(launcher.get(), run.session().environment()).uninstall();
+                CheckoutLauncher.installation(launcher.get(), run.session().environment()).uninstall();
         removed.forEach(it -> run.print("removed " + it));
         if (removed.isEmpty()) {
-            run.tell("Nothing was installed: nothing to remove.");
+            run.printErr("Nothing was installed: nothing to remove.");
         }
         return ExitCodes.OK;
     }

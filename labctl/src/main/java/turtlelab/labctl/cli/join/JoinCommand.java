@@ -11,28 +11,28 @@ import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Clock;
-import turtlelab.join.cluster.PlainText;
+import turtlelab.join.cluster.MemberHttp;
 import turtlelab.join.elastic.JoinRequest;
 import turtlelab.join.elastic.JoinResult;
 import turtlelab.join.elastic.Joiner;
-import turtlelab.join.elastic.Journal;
-import turtlelab.join.elastic.Promotion;
-import turtlelab.join.elastic.Source;
-import turtlelab.join.elastic.Sources;
-import turtlelab.join.elastic.Strategy;
+import turtlelab.join.elastic.JoinJournal;
+import turtlelab.join.elastic.LearnerPromotion;
+import turtlelab.join.elastic.MemberSource;
+import turtlelab.join.elastic.MemberSources;
+import turtlelab.join.elastic.JoinStrategy;
 import turtlelab.join.registry.DiscoveryUrl;
-import turtlelab.join.registry.HttpRegistry;
+import turtlelab.join.registry.V2DiscoveryRegistry;
 import turtlelab.join.srv.Dns;
-import turtlelab.join.srv.OwnNameServer;
+import turtlelab.join.srv.NameServerOverride;
 import turtlelab.join.tls.Tls;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.join.DataFolder;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.join.DataDirProbe;
 import turtlelab.labctl.join.JoinSettings;
-import turtlelab.labctl.join.OutputForm;
+import turtlelab.labctl.join.JoinOutputFormat;
 
 /** {@code labctl join}. */
 @Command(
@@ -51,11 +51,11 @@ import turtlelab.labctl.join.OutputForm;
             "  labctl join --dry-run --explain --name n4 --discovery-srv lab.test"
         })
 public final class JoinCommand implements Callable<Integer> {
-    private static final Duration PROBE = Duration.ofSeconds(2);
-    private static final int MOST_MEMBERS = 999;
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+    private static final int MAX_MEMBERS = 999;
 
-    @Mixin private final ThisRun run = new ThisRun();
-    @Mixin private final JoinOptions given = new JoinOptions();
+    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin private final JoinOptions flags = new JoinOptions();
 
     @Option(
             names = "-o",
@@ -98,17 +98,17 @@ public final class JoinCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var environment = run.session().environment();
-        var name = JoinOptions.value(given.name, "NAME", "", environment);
+        var name = JoinOptions.value(flags.name, "NAME", "", environment);
         var output = check(name, environment);
-        var dataDir = JoinOptions.value(given.dataDir, "DATA_DIR", name + ".etcd", environment);
+        var dataDir = JoinOptions.value(flags.dataDir, "DATA_DIR", name + ".etcd", environment);
         var source = source(environment);
-        var journal = new Journal();
+        var log = new JoinJournal();
         var request = request(name, dataDir, environment);
-        var result = new Joiner(source, request, Clock.SYSTEM, journal).run();
-        if (explain || dryRun || given.verbosity > 0) {
-            journal.lines().forEach(run::tell);
+        var result = new Joiner(source, request, Clock.SYSTEM, log).run();
+        if (explain || dryRun || flags.verbosity > 0) {
+            log.lines().forEach(run::printErr);
         } else {
-            journal.lines().stream().filter(it -> it.startsWith("warning")).forEach(run::tell);
+            log.lines().stream().filter(it -> it.startsWith("warning")).forEach(run::printErr);
         }
         var settings = settings(result, environment);
         settings.put("name", name);
@@ -117,7 +117,7 @@ public final class JoinCommand implements Callable<Integer> {
         out.print(output.print(JoinSettings.of(settings), export));
         out.flush();
         if (wait.isPresent() && result instanceof JoinResult.Join joined && !dryRun) {
-            promote(joined, Given.duration("--wait", wait.get()));
+            promote(joined, OptionValues.duration("--wait", wait.get()));
         }
         return ExitCodes.OK;
     }
@@ -125,21 +125,21 @@ public final class JoinCommand implements Callable<Integer> {
     /**
  * Validates the options in the same order as elastic-etcd.
  */
-    private OutputForm check(String name, Map<String, String> environment) {
+    private JoinOutputFormat check(String name, Map<String, String> environment) {
         require(!name.isEmpty(), "name must be set: give --name");
         require(
                 peerUrls(environment).length > 0,
                 "initial-advertise-peer-urls must consist at least of one url");
-        var url = JoinOptions.value(given.discovery, "DISCOVERY", "", environment);
-        if (given.domain == null && given.seeds.isEmpty()) {
+        var url = JoinOptions.value(flags.discovery, "DISCOVERY", "", environment);
+        if (flags.domain == null && flags.seeds.isEmpty()) {
             parsed(url);
         }
-        require(given.ways() <= 1, "--discovery, --discovery-srv, --seeds: give one of them");
-        given.seeds.stream()
-                .filter(Tls::isWantedBy)
-                .forEach(it -> require(false, "--seeds " + it + ": " + PlainText.NO_TLS));
+        require(flags.methodCount() <= 1, "--discovery, --discovery-srv, --seeds: give one of them");
+        flags.seeds.stream()
+                .filter(Tls::isHttps)
+                .forEach(it -> require(false, "--seeds " + it + ": " + MemberHttp.NO_TLS));
         var output =
-                OutputForm.parse(form).orElseThrow(() -> Given.wrong(OutputForm.invalid(form)));
+                JoinOutputFormat.parse(form).orElseThrow(() -> OptionValues.invalid(JoinOutputFormat.invalid(form)));
         strategy(environment);
         require(!name.matches(".*[\\s,=\"].*"), "invalid name \"" + name + "\"");
         return output;
@@ -152,19 +152,19 @@ public final class JoinCommand implements Callable<Integer> {
         try {
             return DiscoveryUrl.parse(url);
         } catch (IllegalArgumentException e) {
-            throw Given.wrong(String.valueOf(e.getMessage()));
+            throw OptionValues.invalid(String.valueOf(e.getMessage()));
         }
     }
 
-    private Strategy strategy(Map<String, String> environment) {
-        var text = JoinOptions.value(given.strategy, "JOIN_STRATEGY", "replace", environment);
-        return Strategy.parse(text).orElseThrow(() -> Given.wrong(Strategy.invalid(text)));
+    private JoinStrategy strategy(Map<String, String> environment) {
+        var text = JoinOptions.value(flags.strategy, "JOIN_STRATEGY", "replace", environment);
+        return JoinStrategy.parse(text).orElseThrow(() -> OptionValues.invalid(JoinStrategy.invalid(text)));
     }
 
     private String[] peerUrls(Map<String, String> environment) {
         var text =
                 JoinOptions.value(
-                        given.peerUrls,
+                        flags.peerUrls,
                         "INITIAL_ADVERTISE_PEER_URLS",
                         "http://localhost:2380",
                         environment);
@@ -172,25 +172,25 @@ public final class JoinCommand implements Callable<Integer> {
     }
 
     private JoinRequest request(String name, String dataDir, Map<String, String> environment) {
-        var data = new DataFolder(Path.of(dataDir));
-        var size = number("CLUSTER_SIZE", given.clusterSize, "-1", environment);
-        var port = number("CLIENT_PORT", given.clientPort, "2379", environment);
-        require(size >= -1 && size <= MOST_MEMBERS, "--cluster-size: use -1 to " + MOST_MEMBERS);
+        var data = new DataDirProbe(Path.of(dataDir));
+        var size = number("CLUSTER_SIZE", flags.clusterSize, "-1", environment);
+        var port = number("CLIENT_PORT", flags.clientPort, "2379", environment);
+        require(size >= -1 && size <= MAX_MEMBERS, "--cluster-size: use -1 to " + MAX_MEMBERS);
         require(port > 0 && port <= 65_535, "--client-port: use 1 to 65535");
         return new JoinRequest(
-                new JoinRequest.Own(
+                new JoinRequest.LocalNode(
                         name, Arrays.asList(peerUrls(environment)), data.isFresh(), data.member()),
-                new JoinRequest.Manner(strategy(environment), learner, dryRun),
+                new JoinRequest.Options(strategy(environment), learner, dryRun),
                 new JoinRequest.Limits(
-                        size, port, Given.duration("--dead-after", deadAfter), PROBE));
+                        size, port, OptionValues.duration("--dead-after", deadAfter), PROBE_TIMEOUT));
     }
 
     private static int number(
             String variable,
             @org.jspecify.annotations.Nullable String flag,
-            String other,
+            String fallback,
             Map<String, String> environment) {
-        var text = JoinOptions.value(flag, variable, other, environment);
+        var text = JoinOptions.value(flag, variable, fallback, environment);
         require(
                 text.matches("-?\\d{1,5}"),
                 "--%s: \"%s\" is not a number"
@@ -198,39 +198,39 @@ public final class JoinCommand implements Callable<Integer> {
         return Integer.parseInt(text);
     }
 
-    private Source source(Map<String, String> environment) {
-        if (!given.seeds.isEmpty()) {
-            return Sources.seeds(given.seeds.stream().map(Given::url).toList());
+    private MemberSource source(Map<String, String> environment) {
+        if (!flags.seeds.isEmpty()) {
+            return MemberSources.seeds(flags.seeds.stream().map(OptionValues::url).toList());
         }
-        if (given.domain != null) {
-            return Sources.dns(dns(), given.domain, given.suffix);
+        if (flags.domain != null) {
+            return MemberSources.dns(dns(), flags.domain, flags.suffix);
         }
-        var url = parsed(JoinOptions.value(given.discovery, "DISCOVERY", "", environment));
-        return Sources.service(new HttpRegistry(url), url.text());
+        var url = parsed(JoinOptions.value(flags.discovery, "DISCOVERY", "", environment));
+        return MemberSources.service(new V2DiscoveryRegistry(url), url.text());
     }
 
     /**
  * SRV records name hosts, so the same name server must resolve those too.
  */
     private Dns dns() {
-        if (given.dnsServer != null) {
-            Given.address("--dns-server", given.dnsServer);
-            OwnNameServer.use(given.dnsServer);
+        if (flags.dnsServer != null) {
+            OptionValues.address("--dns-server", flags.dnsServer);
+            NameServerOverride.use(flags.dnsServer);
         }
-        return OwnNameServer.dns();
+        return NameServerOverride.dns();
     }
 
     private Map<String, String> settings(JoinResult result, Map<String, String> environment) {
         var settings = new HashMap<String, String>();
         switch (result) {
-            case JoinResult.Found(var urls) -> {
+            case JoinResult.Bootstrap(var urls) -> {
                 settings.put("initial-cluster-state", "new");
                 settings.put("initial-advertise-peer-urls", String.join(",", urls));
-                if (given.domain != null) {
-                    settings.put("discovery-srv", given.domain);
-                    settings.put("discovery-srv-name", given.suffix);
+                if (flags.domain != null) {
+                    settings.put("discovery-srv", flags.domain);
+                    settings.put("discovery-srv-name", flags.suffix);
                 } else {
-                    var url = JoinOptions.value(given.discovery, "DISCOVERY", "", environment);
+                    var url = JoinOptions.value(flags.discovery, "DISCOVERY", "", environment);
                     settings.put("discovery", parsed(url).text());
                 }
             }
@@ -241,35 +241,35 @@ public final class JoinCommand implements Callable<Integer> {
                 settings.put("initial-advertise-peer-urls", String.join(",", urls));
             }
             case JoinResult.Refused(var kind, var reason) ->
-                    throw new LabFailure(kind(kind), "cluster join failed: " + reason);
+                    throw new LabException(kind(kind), "cluster join failed: " + reason);
         }
         return settings;
     }
 
-    private static LabFailure.Kind kind(JoinResult.Kind kind) {
+    private static LabException.Kind kind(JoinResult.Kind kind) {
         return switch (kind) {
-            case USAGE -> LabFailure.Kind.CONFIGURATION;
-            case GUARD -> LabFailure.Kind.REFUSED;
-            case FULL -> LabFailure.Kind.FULL;
-            case DOWN -> LabFailure.Kind.UNAVAILABLE;
-            case RACE -> LabFailure.Kind.RACE;
+            case USAGE -> LabException.Kind.CONFIGURATION;
+            case GUARD -> LabException.Kind.REFUSED;
+            case FULL -> LabException.Kind.FULL;
+            case DOWN -> LabException.Kind.UNAVAILABLE;
+            case RACE -> LabException.Kind.RACE;
         };
     }
 
     private void promote(JoinResult.Join joined, Duration limit) throws InterruptedException {
-        var why = Promotion.of(joined, PROBE, Clock.SYSTEM).await(joined.id(), limit);
+        var why = LearnerPromotion.of(joined, PROBE_TIMEOUT, Clock.SYSTEM).await(joined.id(), limit);
         if (why.isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "%x was not promoted after %d s: %s"
                             .formatted(joined.id(), limit.toSeconds(), why.get()));
         }
-        run.tell("%x promoted to voting member".formatted(joined.id()));
+        run.printErr("%x promoted to voting member".formatted(joined.id()));
     }
 
-    private static void require(boolean good, String message) {
-        if (!good) {
-            throw Given.wrong(message);
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw OptionValues.invalid(message);
         }
     }
 }

@@ -109,13 +109,13 @@ final class JoinOptions {
     /**
  * The number of discovery methods given as flags; each overrides the environment.
  */
-    int ways() {
+    int methodCount() {
         return (discovery == null ? 0 : 1) + (domain == null ? 0 : 1) + (seeds.isEmpty() ? 0 : 1);
     }
 
     /** The flag, else its variable, else the default. */
     static String value(
-            @Nullable String flag, String variable, String other, Map<String, String> environment) {
-        return flag != null ? flag : environment.getOrDefault("ELASTIC_ETCD_" + variable, other);
+            @Nullable String flag, String variable, String fallback, Map<String, String> environment) {
+        return flag != null ? flag : environment.getOrDefault("ELASTIC_ETCD_" + variable, fallback);
     }
 }

@@ -7,9 +7,9 @@ import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.join.quorum.Voters;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.quorum.Sums;
+import turtlelab.labctl.quorum.QuorumCalculation;
 
 /** {@code labctl quorum}. */
 @Command(
@@ -55,20 +55,20 @@ public final class QuorumCommand implements Callable<Integer> {
         check(
                 removeDead >= 0 && remove >= 0 && add >= 0 && add <= 99,
                 "--remove-dead, --remove, --add: use 0 to 99");
-        var sums =
-                Sums.of(Voters.of(members, down), new Sums.Plan(removeDead, remove, add, learner));
+        var result =
+                QuorumCalculation.of(Voters.of(members, down), new QuorumCalculation.Plan(removeDead, remove, add, learner));
         var out = options.session().streams().out();
         if (json) {
-            out.println(Json.write(sums));
+            out.println(Json.write(result));
         } else {
-            sums.lines().forEach(out::println);
+            result.lines().forEach(out::println);
         }
-        return sums.allowed() ? ExitCodes.OK : ExitCodes.REFUSED;
+        return result.allowed() ? ExitCodes.OK : ExitCodes.REFUSED;
     }
 
-    private static void check(boolean good, String message) {
-        if (!good) {
-            throw Given.wrong(message);
+    private static void check(boolean condition, String message) {
+        if (!condition) {
+            throw OptionValues.invalid(message);
         }
     }
 }

@@ -9,21 +9,21 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Json;
-import turtlelab.join.cluster.Cluster;
-import turtlelab.join.cluster.ClusterRefused;
-import turtlelab.join.cluster.Picture;
-import turtlelab.join.cluster.Probe;
-import turtlelab.join.quorum.Verdict;
+import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.join.cluster.GatewayException;
+import turtlelab.join.cluster.MembershipStatus;
+import turtlelab.join.cluster.LivenessProbe;
+import turtlelab.join.quorum.QuorumVerdict;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Nodes;
+import turtlelab.labctl.cli.open.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.quorum.Sums;
-import turtlelab.labctl.quorum.WhatIf;
+import turtlelab.labctl.quorum.QuorumCalculation;
+import turtlelab.labctl.quorum.QuorumWhatIf;
 
 /** {@code labctl what-if}. */
 @Command(
@@ -40,12 +40,12 @@ import turtlelab.labctl.quorum.WhatIf;
         })
 public final class WhatIfCommand implements Callable<Integer> {
 
-    private static final Duration PROBE = Duration.ofSeconds(2);
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
 
     /**
  * The action to evaluate.
  */
-    enum Act {
+    enum Action {
         kill,
         stop,
         pause,
@@ -56,7 +56,7 @@ public final class WhatIfCommand implements Callable<Integer> {
     @Mixin private final LabOptions options = new LabOptions();
 
     @Parameters(index = "0", paramLabel = "ACTION", description = "${COMPLETION-CANDIDATES}.")
-    private Act act = Act.kill;
+    private Action action = Action.kill;
 
     @Parameters(
             index = "1..*",
@@ -73,18 +73,18 @@ public final class WhatIfCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
-        if (names.isEmpty() != (act == Act.add) || (act == Act.remove && names.size() != 1)) {
-            throw Given.wrong(
+        var lab = options.existing();
+        if (names.isEmpty() != (action == Action.add) || (action == Action.remove && names.size() != 1)) {
+            throw OptionValues.invalid(
                     "name the nodes: `labctl what-if kill turtle2`, one for remove, none for add");
         }
-        var verdict = verdict(new WhatIf(picture(lab)), members(lab));
-        var what = "%s %s".formatted(act, act == Act.add ? "a member" : named());
+        var verdict = verdict(new QuorumWhatIf(clusterStatus(lab)), members(lab));
+        var what = "%s %s".formatted(action, action == Action.add ? "a member" : named());
         var out = options.session().streams().out();
         if (json) {
-            out.println(Json.write(Told.of(what, verdict)));
+            out.println(Json.write(ResultJson.of(what, verdict)));
         } else {
-            Sums.told(what, verdict).forEach(out::println);
+            QuorumCalculation.format(what, verdict).forEach(out::println);
         }
         return verdict.allowed() ? ExitCodes.OK : ExitCodes.REFUSED;
     }
@@ -96,19 +96,19 @@ public final class WhatIfCommand implements Callable<Integer> {
     /**
  * The JSON output; fields that do not apply are empty.
  */
-    private record Told(String what, boolean allowed, String sums, String warning, String cure) {
-        static Told of(String what, Verdict verdict) {
+    private record ResultJson(String what, boolean allowed, String sums, String warning, String cure) {
+        static ResultJson of(String what, QuorumVerdict verdict) {
             return switch (verdict) {
-                case Verdict.Allowed(var sums, var warning) ->
-                        new Told(what, true, sums, warning.orElse(""), "");
-                case Verdict.Refused(var sums, var cure) -> new Told(what, false, sums, "", cure);
+                case QuorumVerdict.Allowed(var sums, var warning) ->
+                        new ResultJson(what, true, sums, warning.orElse(""), "");
+                case QuorumVerdict.Refused(var sums, var fix) -> new ResultJson(what, false, sums, "", fix);
             };
         }
     }
 
-    private Verdict verdict(WhatIf whatIf, List<String> members) {
-        return switch (act) {
-            case kill, stop, pause -> whatIf.ending(members);
+    private QuorumVerdict verdict(QuorumWhatIf whatIf, List<String> members) {
+        return switch (action) {
+            case kill, stop, pause -> whatIf.stopping(members);
             case remove -> whatIf.removing(members.getFirst());
             case add -> whatIf.adding(learner);
         };
@@ -118,21 +118,21 @@ public final class WhatIfCommand implements Callable<Integer> {
  * The member names, with "leader" resolved to the current leader.
  */
     private List<String> members(LiveLab lab) throws InterruptedException {
-        var meant = new ArrayList<String>();
+        var resolved = new ArrayList<String>();
         for (var name : names) {
-            meant.add(name.equals(Nodes.LEADER) ? Nodes.named(lab, name).name() : name);
+            resolved.add(name.equals(NodeArguments.LEADER) ? NodeArguments.named(lab, name).name() : name);
         }
-        return meant;
+        return resolved;
     }
 
-    private static Picture picture(LiveLab lab) throws InterruptedException {
-        var pass = lab.pass();
-        var cluster = new Cluster(List.of(lab.endpoints().split(",")), PROBE, pass);
+    private static MembershipStatus clusterStatus(LiveLab lab) throws InterruptedException {
+        var credentials = lab.credentials();
+        var cluster = new GatewayCluster(List.of(lab.endpoints().split(",")), PROBE_TIMEOUT, credentials);
         try {
-            return Picture.of(cluster, new Probe(Clock.SYSTEM, PROBE, pass));
-        } catch (IOException | ClusterRefused e) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            return MembershipStatus.of(cluster, new LivenessProbe(Clock.SYSTEM, PROBE_TIMEOUT, credentials));
+        } catch (IOException | GatewayException e) {
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     ("no node lists the members (%s): see `labctl status`;"
                                     + " with authentication on, export ETCDCTL_USER=NAME:PASSWORD")
                             .formatted(e.getMessage()),

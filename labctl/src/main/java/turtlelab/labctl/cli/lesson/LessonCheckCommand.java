@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson check}. */
 @Command(
@@ -11,7 +11,7 @@ import turtlelab.labctl.lesson.Course;
         header = "Check whether the step is done, and show what is missing.",
         description = "Exits with 0 when it is done, else with 7.",
         footer = {"%nExamples:", "  labctl lesson check", "  labctl lesson check --all"})
-final class LessonCheckCommand extends LessonVerb {
+final class LessonCheckCommand extends BaseLessonCommand {
     @Option(names = "--all", description = "Show everything that is missing, not only the first item.")
     private boolean all;
 
@@ -19,21 +19,21 @@ final class LessonCheckCommand extends LessonVerb {
     private boolean json;
 
     @Override
-    int act() throws InterruptedException {
-        var course = new Course(bench());
-        var seen = sitting(course);
-        var sitting =
-                course.tutor().note(seen, it -> it.met() ? it.checked().told() : it.checked());
-        boolean met = sitting.progress().met();
+    int execute() throws InterruptedException {
+        var runner = new LessonController(context());
+        var seen = currentState(runner);
+        var state =
+                runner.checker().update(seen, it -> it.met() ? it.checked().told() : it.checked());
+        boolean met = state.progress().met();
         if (json) {
-            board().line(json(sitting));
+            printer().line(json(state));
         } else if (met) {
-            board().met(sitting);
+            printer().completed(state);
         } else {
-            board().say(Board.place(sitting) + ". Not yet:");
-            sitting.unmet().stream()
+            printer().print(LessonPrinter.position(state) + ". Not yet:");
+            state.unmet().stream()
                     .limit(all ? Long.MAX_VALUE : 1)
-                    .forEach(it -> board().say("  ", it));
+                    .forEach(it -> printer().print("  ", it));
         }
         return met ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }

@@ -3,7 +3,7 @@ package turtlelab.labctl.cli.lesson;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson}. */
 @Command(
@@ -35,19 +35,19 @@ import turtlelab.labctl.lesson.Course;
             "  labctl lesson check",
             "  labctl lesson next"
         })
-public final class LessonCommand extends LessonVerb {
+public final class LessonCommand extends BaseLessonCommand {
     @Override
-    int act() throws InterruptedException {
-        var sitting = new Course(bench()).tutor().look();
-        if (sitting.isPresent()) {
-            board().show(sitting.get());
+    int execute() throws InterruptedException {
+        var state = new LessonController(context()).checker().check();
+        if (state.isPresent()) {
+            printer().show(state.get());
         } else {
-            var finished = desk().finished();
+            var finished = store().finished();
             var next =
-                    shelf(Optional.empty()).names().stream()
+                    catalog(Optional.empty()).names().stream()
                             .filter(it -> !finished.contains(it))
                             .findFirst();
-            board().say(
+            printer().print(
                             "No lesson runs here. "
                                     + next.map("Begin with `labctl lesson start %s`. "::formatted)
                                             .orElse("")

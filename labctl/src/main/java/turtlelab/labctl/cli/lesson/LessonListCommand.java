@@ -7,17 +7,17 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
-import turtlelab.classroom.lesson.format.Draft;
+import turtlelab.classroom.lesson.format.RawLesson;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl lesson list}. */
 @Command(
         name = "list",
         header = "List the lessons, and which of them you have finished.",
         footer = {"%nExamples:", "  labctl lesson list", "  labctl lesson list course.zip"})
-final class LessonListCommand extends LessonVerb {
+final class LessonListCommand extends BaseLessonCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "PACK",
@@ -33,20 +33,20 @@ final class LessonListCommand extends LessonVerb {
     record Row(String name, String title, String goal, int minutes, String after, String state) {}
 
     @Override
-    int act() {
-        var shelf = shelf(Optional.ofNullable(pack).map(session().folder()::resolve));
-        var rows = shelf.drafts().stream().map(Draft::read).map(this::row).toList();
+    int execute() {
+        var catalog = catalog(Optional.ofNullable(pack).map(session().folder()::resolve));
+        var rows = catalog.sources().stream().map(RawLesson::parse).map(this::row).toList();
         if (json) {
-            board().line(Json.write(rows));
+            printer().line(Json.write(rows));
             return ExitCodes.OK;
         }
-        var table = new Table("NO", "LESSON", "MIN", "STATE", "TITLE");
+        var table = new TerminalTable("NO", "LESSON", "MIN", "STATE", "TITLE");
         for (int i = 0; i < rows.size(); i++) {
             var row = rows.get(i);
             table.row("" + (i + 1), row.name(), "" + row.minutes(), row.state(), row.title());
         }
-        table.lines(session().terminal().width()).forEach(board()::line);
-        bench().tell(
+        table.lines(session().terminal().width()).forEach(printer()::line);
+        context().showProgress(
                         "Begin one with `labctl lesson start %sLESSON`."
                                 .formatted(pack == null ? "" : pack + " "));
         return ExitCodes.OK;
@@ -54,10 +54,10 @@ final class LessonListCommand extends LessonVerb {
 
     private Row row(Lesson lesson) {
         var state =
-                desk().progress()
+                store().progress()
                         .filter(it -> it.lesson().equals(lesson.name()) && !it.isFinished())
                         .map(it -> "step %d/%d".formatted(it.step(), it.steps()))
-                        .orElse(desk().finished().contains(lesson.name()) ? "finished" : "-");
+                        .orElse(store().finished().contains(lesson.name()) ? "finished" : "-");
         return new Row(
                 lesson.name(),
                 lesson.title(),

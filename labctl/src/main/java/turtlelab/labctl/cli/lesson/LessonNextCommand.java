@@ -2,9 +2,9 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.classroom.lesson.progress.LessonProgress;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson next}. */
 @Command(
@@ -13,40 +13,40 @@ import turtlelab.labctl.lesson.Course;
         description =
                 "If the step is not done, it shows what is missing and exits with 7. Run it again to skip the step.",
         footer = {"%nExample:", "  labctl lesson next"})
-final class LessonNextCommand extends LessonVerb {
-    @Mixin private final Replacing replacing = new Replacing();
+final class LessonNextCommand extends BaseLessonCommand {
+    @Mixin private final ReplaceOption replace = new ReplaceOption();
 
     @Override
-    int act() throws InterruptedException {
-        var course = new Course(bench());
-        var sitting = sitting(course);
-        var progress = sitting.progress();
+    int execute() throws InterruptedException {
+        var runner = new LessonController(context());
+        var state = currentState(runner);
+        var progress = state.progress();
         if (!progress.met() && !progress.here().told()) {
-            board().say(Board.place(course.tutor().note(sitting, Progress::told)) + ". Not yet:");
-            board().say("  ", sitting.unmet().getFirst());
-            board().say("To skip this step, run `labctl lesson next` again.");
+            printer().print(LessonPrinter.position(runner.checker().update(state, LessonProgress::told)) + ". Not yet:");
+            printer().print("  ", state.unmet().getFirst());
+            printer().print("To skip this step, run `labctl lesson next` again.");
             return ExitCodes.CHECK_FAILED;
         }
         if (progress.met() && !progress.here().told()) {
-            board().outcome(sitting);
-            board().line("");
+            printer().outcome(state);
+            printer().line("");
         }
         if (progress.step() == progress.steps()) {
             return nextLesson(progress.lesson());
         }
-        course.next(sitting, replacing.isWanted);
-        desk().dropNotice();
-        board().show(sitting(course));
+        runner.next(state, replace.enabled);
+        store().dropNotice();
+        printer().show(currentState(runner));
         return ExitCodes.OK;
     }
 
     private int nextLesson(String name) throws InterruptedException {
-        var origin = desk().origin();
-        var next = shelf(origin).after(name);
+        var origin = store().origin();
+        var next = catalog(origin).after(name);
         if (next.isPresent()) {
-            return begin(next.get(), origin, replacing.isWanted);
+            return begin(next.get(), origin, replace.enabled);
         }
-        board().say(
+        printer().print(
                         "That was the last lesson. `labctl lesson list` shows what you have"
                                 + " finished; `labctl lesson stop` takes the lab down.");
         return ExitCodes.OK;

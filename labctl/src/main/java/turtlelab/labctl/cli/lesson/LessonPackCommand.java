@@ -5,10 +5,10 @@ import java.nio.file.Files;
 import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.lesson.format.Pack;
-import turtlelab.classroom.lesson.format.Shelf;
+import turtlelab.classroom.lesson.format.LessonPack;
+import turtlelab.classroom.lesson.format.LessonCatalog;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 
 /** {@code labctl lesson pack}. */
 @Command(
@@ -16,7 +16,7 @@ import turtlelab.labctl.cli.open.Given;
         header = "Put lessons into one file, which others can start.",
         description = "A pack is a ZIP with a list of digests. A lesson with a mistake is refused.",
         footer = {"%nExample:", "  labctl lesson pack course.zip 01-my-lesson 02-another"})
-final class LessonPackCommand extends LessonVerb {
+final class LessonPackCommand extends BaseLessonCommand {
     @Parameters(index = "0", paramLabel = "PACK", description = "The file to write: NAME.zip.")
     private String pack = "";
 
@@ -28,23 +28,23 @@ final class LessonPackCommand extends LessonVerb {
     private List<String> folders = List.of();
 
     @Override
-    int act() throws IOException {
+    int execute() throws IOException {
         if (!pack.endsWith(".zip")) {
-            throw Given.wrong(pack + ": the first argument must be the pack, ending in .zip");
+            throw OptionValues.invalid(pack + ": the first argument must be the pack, ending in .zip");
         }
         var here = session().folder();
-        var shelf =
-                new Shelf(
+        var catalog =
+                new LessonCatalog(
                         folders.stream()
                                 .flatMap(
                                         it ->
-                                                Shelf.at(here.resolve(it).normalize())
-                                                        .drafts()
+                                                LessonCatalog.at(here.resolve(it).normalize())
+                                                        .sources()
                                                         .stream())
                                 .toList());
-        Files.write(here.resolve(pack), Pack.of(shelf));
-        board().say("%s holds %s.".formatted(pack, String.join(", ", shelf.names())));
-        board().say("Others begin with `labctl lesson start %s`.".formatted(pack));
+        Files.write(here.resolve(pack), LessonPack.of(catalog));
+        printer().print("%s holds %s.".formatted(pack, String.join(", ", catalog.names())));
+        printer().print("Others begin with `labctl lesson start %s`.".formatted(pack));
         return ExitCodes.OK;
     }
 }

@@ -3,8 +3,8 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson predict}. */
 @Command(
@@ -12,28 +12,28 @@ import turtlelab.labctl.lesson.Course;
         header = "Say what you expect, before you try it.",
         description = "The answer is shown when the step is done. Your guess is not scored or shared.",
         footer = {"%nExample:", "  labctl lesson predict 2"})
-final class LessonPredictCommand extends LessonVerb {
+final class LessonPredictCommand extends BaseLessonCommand {
     @Parameters(paramLabel = "N", description = "The number of your answer.")
     private int number;
 
     @Override
-    int act() throws InterruptedException {
-        var course = new Course(bench());
-        var sitting = sitting(course);
+    int execute() throws InterruptedException {
+        var runner = new LessonController(context());
+        var state = currentState(runner);
         var answers =
-                sitting.prediction()
+                state.prediction()
                         .orElseThrow(
-                                () -> Given.wrong("this step has no question: see `labctl lesson`"))
+                                () -> OptionValues.invalid("this step has no question: see `labctl lesson`"))
                         .answers();
         if (number < 1 || number > answers.size()) {
-            throw Given.wrong(
+            throw OptionValues.invalid(
                     "there is no answer %d: use 1 to %d".formatted(number, answers.size()));
         }
-        var noted = course.tutor().note(sitting, it -> it.predicted(number));
-        if (noted.progress().met()) {
-            board().met(noted);
+        var updated = runner.checker().update(state, it -> it.predicted(number));
+        if (updated.progress().met()) {
+            printer().completed(updated);
         } else {
-            board().say(
+            printer().print(
                             "You expect: %s. Now try it, then `labctl lesson check`."
                                     .formatted(answers.get(number - 1)));
         }

@@ -3,25 +3,25 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson reset}. */
 @Command(
         name = "reset",
         header = "Begin this lesson again, with a new lab.",
         footer = {"%nExample:", "  labctl lesson reset"})
-final class LessonResetCommand extends LessonVerb {
-    @Mixin private final Replacing replacing = new Replacing();
+final class LessonResetCommand extends BaseLessonCommand {
+    @Mixin private final ReplaceOption replace = new ReplaceOption();
 
     @Override
-    int act() throws InterruptedException {
-        var course = new Course(bench());
-        if (desk().progress().isEmpty()) {
-            throw Given.wrong("no lesson runs here: see `labctl lesson list`");
+    int execute() throws InterruptedException {
+        var runner = new LessonController(context());
+        if (store().progress().isEmpty()) {
+            throw OptionValues.invalid("no lesson runs here: see `labctl lesson list`");
         }
-        course.reset(replacing.isWanted);
-        board().show(sitting(course));
+        runner.reset(replace.enabled);
+        printer().show(currentState(runner));
         return ExitCodes.OK;
     }
 }

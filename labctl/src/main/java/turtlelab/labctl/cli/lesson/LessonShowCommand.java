@@ -3,24 +3,24 @@ package turtlelab.labctl.cli.lesson;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson show}. */
 @Command(
         name = "show",
         header = "Show the current step, with the hints that you have asked for.",
         footer = {"%nExamples:", "  labctl lesson show", "  labctl lesson show --json"})
-final class LessonShowCommand extends LessonVerb {
+final class LessonShowCommand extends BaseLessonCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
-    int act() throws InterruptedException {
-        var sitting = sitting(new Course(bench()));
+    int execute() throws InterruptedException {
+        var state = currentState(new LessonController(context()));
         if (json) {
-            board().line(json(sitting));
+            printer().line(json(state));
         } else {
-            board().show(sitting);
+            printer().show(state);
         }
         return ExitCodes.OK;
     }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.classroom.lesson.progress.LessonProgress;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson solve}. */
 @Command(
@@ -15,30 +15,30 @@ import turtlelab.labctl.lesson.Course;
         header = "Do this step for you, and show each command.",
         description = "Exits with 7 if the step is still not done afterwards.",
         footer = {"%nExample:", "  labctl lesson solve"})
-final class LessonSolveCommand extends LessonVerb {
+final class LessonSolveCommand extends BaseLessonCommand {
     @Option(
             names = "--strict",
             description = "Also fail if a command's exit status differs from the solution's.")
     private boolean strict;
 
     @Override
-    int act() throws InterruptedException {
-        var course = new Course(bench());
-        var before = sitting(course);
+    int execute() throws InterruptedException {
+        var runner = new LessonController(context());
+        var before = currentState(runner);
         if (before.isLabMissing()) {
-            throw Given.wrong(before.unmet().getFirst());
+            throw OptionValues.invalid(before.unmet().getFirst());
         }
-        var troubles =
-                before.progress().met() ? List.<String>of() : course.solve(before, board()::line);
-        var sitting = sitting(course);
-        boolean met = sitting.progress().met();
-        if (met && (troubles.isEmpty() || !strict)) {
-            board().line("");
-            board().met(course.tutor().note(sitting, Progress::told));
+        var failures =
+                before.progress().met() ? List.<String>of() : runner.solve(before, printer()::line);
+        var state = currentState(runner);
+        boolean met = state.progress().met();
+        if (met && (failures.isEmpty() || !strict)) {
+            printer().line("");
+            printer().completed(runner.checker().update(state, LessonProgress::told));
             return ExitCodes.OK;
         }
-        Stream.concat(troubles.stream(), sitting.unmet().stream()).forEach(bench()::tell);
-        bench().tell(
+        Stream.concat(failures.stream(), state.unmet().stream()).forEach(context()::showProgress);
+        context().showProgress(
                         "The lab is not as the solution expects: `labctl lesson reset` puts it"
                                 + " right.");
         return ExitCodes.CHECK_FAILED;

@@ -4,7 +4,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 
 /** {@code labctl lesson start}. */
 @Command(
@@ -19,14 +19,14 @@ import turtlelab.labctl.cli.open.Given;
             "  labctl lesson start ./my-lesson",
             "  labctl lesson start course.zip my-lesson"
         })
-final class LessonStartCommand extends LessonVerb {
-    @Mixin private final Replacing replacing = new Replacing();
+final class LessonStartCommand extends BaseLessonCommand {
+    @Mixin private final ReplaceOption replace = new ReplaceOption();
 
     @Parameters(
             index = "0",
             paramLabel = "LESSON",
             description = "A name or number of `labctl lesson list`, a folder, or a pack.")
-    private String word = "";
+    private String source = "";
 
     @Parameters(
             index = "1",
@@ -36,23 +36,23 @@ final class LessonStartCommand extends LessonVerb {
     private @Nullable String name;
 
     @Override
-    int act() throws InterruptedException {
-        var origin = origin(word);
-        var shelf = shelf(origin);
+    int execute() throws InterruptedException {
+        var origin = origin(source);
+        var catalog = catalog(origin);
         if (origin.isEmpty() && name != null) {
-            throw Given.wrong("'%s' is a lesson, not a pack: name one lesson".formatted(word));
+            throw OptionValues.invalid("'%s' is a lesson, not a pack: name one lesson".formatted(source));
         }
-        var wanted = origin.isEmpty() ? word : name;
-        var draft =
+        var wanted = origin.isEmpty() ? source : name;
+        var rawLesson =
                 wanted == null
-                        ? shelf.drafts().getFirst()
-                        : shelf.find(wanted).orElseThrow(() -> unknown(wanted, shelf));
-        int exit = begin(draft, origin, replacing.isWanted);
-        draft.read()
+                        ? catalog.sources().getFirst()
+                        : catalog.find(wanted).orElseThrow(() -> unknown(wanted, catalog));
+        int exit = begin(rawLesson, origin, replace.enabled);
+        rawLesson.parse()
                 .after()
-                .filter(it -> !desk().finished().contains(it))
+                .filter(it -> !store().finished().contains(it))
                 .ifPresent(
-                        it -> board().say("(This lesson builds on the lesson %s.)".formatted(it)));
+                        it -> printer().print("(This lesson builds on the lesson %s.)".formatted(it)));
         return exit;
     }
 }

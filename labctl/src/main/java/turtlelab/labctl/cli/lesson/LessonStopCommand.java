@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.lesson;
 
 import picocli.CommandLine.Command;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.lesson.Course;
+import turtlelab.labctl.lesson.LessonController;
 
 /** {@code labctl lesson stop}. */
 @Command(
@@ -10,12 +10,12 @@ import turtlelab.labctl.lesson.Course;
         header = "End the lesson, and take its lab down.",
         description = "The list of finished lessons is kept in .lab-lessons. Safe to repeat.",
         footer = {"%nExample:", "  labctl lesson stop"})
-final class LessonStopCommand extends LessonVerb {
+final class LessonStopCommand extends BaseLessonCommand {
     @Override
-    int act() throws InterruptedException {
-        new Course(bench()).stop();
-        desk().dropNotice();
-        board().say("No lesson runs any more. `labctl lesson list` shows how far you have come.");
+    int execute() throws InterruptedException {
+        new LessonController(context()).stop();
+        store().dropNotice();
+        printer().print("No lesson runs any more. `labctl lesson list` shows how far you have come.");
         return ExitCodes.OK;
     }
 }

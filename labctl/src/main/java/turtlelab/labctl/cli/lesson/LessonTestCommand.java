@@ -10,11 +10,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import turtlelab.classroom.lesson.Lesson;
-import turtlelab.drivers.exec.CtrlC;
-import turtlelab.drivers.exec.Tree;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.drivers.exec.FileTree;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.lab.LabFile;
-import turtlelab.labctl.lesson.Proof;
+import turtlelab.labctl.lesson.LessonVerifier;
 
 /** {@code labctl lesson test}. */
 @Command(
@@ -27,12 +27,12 @@ import turtlelab.labctl.lesson.Proof;
             "  labctl lesson test",
             "  labctl lesson test quorum ./my-lesson --verbose --seat 9"
         })
-final class LessonTestCommand extends LessonVerb {
+final class LessonTestCommand extends BaseLessonCommand {
     @Parameters(
             arity = "0..*",
             paramLabel = "LESSON",
             description = "Names, folders or packs; all of labctl's when none is named.")
-    private List<String> words = List.of();
+    private List<String> args = List.of();
 
     @Option(names = "--verbose", description = "Show all that a learner would see.")
     private boolean verbose;
@@ -40,73 +40,73 @@ final class LessonTestCommand extends LessonVerb {
     /**
  * A lesson, and the arguments that start it.
  */
-    private record Candidate(Lesson lesson, List<String> words) {}
+    private record Candidate(Lesson lesson, List<String> args) {}
 
     @Override
-    int act() throws InterruptedException, IOException {
-        var named = words.isEmpty() ? shelf(Optional.empty()).names() : words;
+    int execute() throws InterruptedException, IOException {
+        var named = args.isEmpty() ? catalog(Optional.empty()).names() : args;
         int failed = 0;
         var candidates = named.stream().flatMap(this::candidates).toList();
         for (var candidate : candidates) {
             failed += passes(candidate) ? 0 : 1;
         }
         if (candidates.size() > 1) {
-            board().line(
+            printer().line(
                             "%d of %d lessons passed."
                                     .formatted(candidates.size() - failed, candidates.size()));
         }
         return failed == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
-    private Stream<Candidate> candidates(String word) {
-        var origin = origin(word);
-        var shelf = shelf(origin);
+    private Stream<Candidate> candidates(String source) {
+        var origin = origin(source);
+        var catalog = catalog(origin);
         return origin.isEmpty()
-                ? shelf.find(word).stream().map(it -> new Candidate(it.read(), List.of(it.name())))
-                : shelf.drafts().stream()
+                ? catalog.find(source).stream().map(it -> new Candidate(it.parse(), List.of(it.name())))
+                : catalog.sources().stream()
                         .map(
                                 it ->
                                         new Candidate(
-                                                it.read(),
+                                                it.parse(),
                                                 List.of(origin.get().toString(), it.folder())));
     }
 
     private boolean passes(Candidate candidate) throws IOException, InterruptedException {
-        var bench = bench();
+        var context = context();
         var name = candidate.lesson().name();
         var folder = Files.createTempDirectory("lesson").toRealPath();
         Files.writeString(folder.resolve(LabFile.NAME), "nodes: 3\n");
-        long began = bench.time().nanos();
-        var proof =
-                new Proof(
-                        words -> bench.runIn(folder, words, ""),
-                        verbose ? board()::line : _ -> {},
-                        stage -> bench.tell(name + ": " + stage));
-        Optional<String> flaw;
+        long began = context.time().nanos();
+        var tester =
+                new LessonVerifier(
+                        args -> context.runIn(folder, args, ""),
+                        verbose ? printer()::line : _ -> {},
+                        stage -> context.showProgress(name + ": " + stage));
+        Optional<String> failure;
         try (var _ =
-                CtrlC.interruptsThisThread(() -> bench.tell("labctl: interrupted. Cleaning up."))) {
+                CtrlCHandler.interruptsThisThread(() -> context.showProgress("labctl: interrupted. Cleaning up."))) {
             try {
-                flaw = proof.flaw(candidate.lesson(), candidate.words());
+                failure = tester.findDefect(candidate.lesson(), candidate.args());
             } finally {
-                tidy(folder);
+                cleanUp(folder);
             }
         }
-        long seconds = bench.time().since(began).toSeconds();
-        board().line("%s %s (%d s)".formatted(flaw.isEmpty() ? "ok    " : "FAILED", name, seconds));
-        flaw.ifPresent(it -> board().line(it.indent(2).stripTrailing()));
-        return flaw.isEmpty();
+        long seconds = context.time().since(began).toSeconds();
+        printer().line("%s %s (%d s)".formatted(failure.isEmpty() ? "ok    " : "FAILED", name, seconds));
+        failure.ifPresent(it -> printer().line(it.indent(2).stripTrailing()));
+        return failure.isEmpty();
     }
 
-    private void tidy(Path folder) throws InterruptedException {
-        boolean brokenOff = Thread.interrupted();
-        var stopped = bench().runIn(folder, List.of("lesson", "stop"), "");
-        var down = bench().runIn(folder, List.of("down"), "");
+    private void cleanUp(Path folder) throws InterruptedException {
+        boolean interrupted = Thread.interrupted();
+        var stopped = context().runIn(folder, List.of("lesson", "stop"), "");
+        var down = context().runIn(folder, List.of("down"), "");
         if (stopped.exit() == 0 && down.exit() == 0) {
-            Tree.remove(folder);
+            FileTree.remove(folder);
         } else {
-            bench().tell("Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
+            context().showProgress("Cleanup is incomplete: run `labctl down --lab %s`.".formatted(folder));
         }
-        if (brokenOff) {
+        if (interrupted) {
             throw new InterruptedException();
         }
     }

@@ -2,9 +2,9 @@ package turtlelab.labctl.cli.open;
 
 import java.util.List;
 import java.util.Map;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.labctl.cert.Bearer;
+import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
@@ -36,16 +36,16 @@ public final class ClientVariables {
     /**
  * Shell exports that connect etcdctl to the lab with this certificate.
  */
-    public static List<String> exports(LiveLab lab, Bearer bearer) {
-        var files = lab.authority().files(bearer);
+    public static List<String> exports(LiveLab lab, CertSubject subject) {
+        var files = lab.authority().files(subject);
         return List.of(
                 export("ETCDCTL_ENDPOINTS", lab.endpoints()),
-                export(CACERT, files.authorities()),
+                export(CACERT, files.caFile()),
                 export(CERT, files.certificate()),
                 export(KEY, files.key()));
     }
 
     private static String export(String name, String value) {
-        return "export " + name + "=" + Command.of(value).shown();
+        return "export " + name + "=" + ShellCommand.of(value).commandLine();
     }
 }

@@ -1,6 +1,6 @@
 package turtlelab.labctl.cli.open;
 
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 
 /**
  * The exit codes of labctl, and the only mapping of failures to them.
@@ -39,7 +39,7 @@ public final class ExitCodes {
     /**
  * A check was inconclusive.
  */
-    public static final int NOTHING_PROVED = 8;
+    public static final int INCONCLUSIVE = 8;
 
     /**
  * Interrupted by Ctrl-C, by the shell convention.
@@ -51,13 +51,13 @@ public final class ExitCodes {
     /** The exit code for a run that ended with this failure. */
     public static int of(Exception failure) {
         return switch (failure) {
-            case LabFailure lab -> of(lab.kind());
+            case LabException lab -> of(lab.kind());
             case InterruptedException _ -> INTERRUPTED;
             default -> UNAVAILABLE;
         };
     }
 
-    private static int of(LabFailure.Kind kind) {
+    private static int of(LabException.Kind kind) {
         return switch (kind) {
             case CONFIGURATION -> USAGE;
             case REFUSED -> REFUSED;

@@ -6,13 +6,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.Lab;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.setting.Settings;
-import turtlelab.labctl.setting.Unpassed;
+import turtlelab.labctl.setting.LabSettings;
+import turtlelab.labctl.setting.IgnoredEnvironment;
 
 /**
  * The {@code --set} option, which overrides the node settings of the lab's file.
@@ -30,66 +30,66 @@ public final class SetOptions {
 
     /**
  * The lab to create, with these settings applied.
- * @throws LabFailure if a setting is invalid, or the lab exists with different settings
+ * @throws LabException if a setting is invalid, or the lab exists with different settings
  */
-    public LiveLab toRaise(LiveLab lab) {
-        var wanted = tuned(lab.lab(), lab.lab().nodes());
+    public LiveLab toCreate(LiveLab lab) {
+        var wanted = withSettings(lab.lab(), lab.lab().nodes());
         if (variables(wanted).equals(variables(lab.lab()))) {
             return lab;
         }
-        if (lab.folder().raised().isPresent()) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED,
+        if (lab.folder().recorded().isPresent()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
                     ("this lab exists with other settings: `labctl restart %s` changes them and keeps its data")
-                            .formatted(words()));
+                            .formatted(asArguments()));
         }
-        return lab.meant(wanted);
+        return lab.withLab(wanted);
     }
 
     /**
  * Changes an existing lab's settings for the next start. A setting without a node name applies only to the given nodes.
- * @throws LabFailure if a setting is invalid
+ * @throws LabException if a setting is invalid
  */
-    public void tune(LiveLab lab, List<NodeSpec> nodes) {
+    public void apply(LiveLab lab, List<NodeSpec> nodes) {
         if (!given.isEmpty()) {
-            lab.tune(tuned(lab.lab(), nodes).settings());
+            lab.reconfigure(withSettings(lab.lab(), nodes).settings());
         }
     }
 
     /**
  * Warnings about settings and environment variables that have no effect.
  */
-    public static List<String> remarks(Lab lab, Map<String, String> environment) {
-        var unpassed = Unpassed.told(environment, lab.settings()).stream();
-        var idle = lab.settings().idleOnTurtled().map("turtled ignores %s"::formatted);
-        return Stream.concat(unpassed, lab.engine() == Engine.TURTLED ? idle : Stream.of())
+    public static List<String> warnings(Lab lab, Map<String, String> environment) {
+        var ignored = IgnoredEnvironment.warnings(environment, lab.settings()).stream();
+        var noEffect = lab.settings().ignoredByTurtled().map("turtled ignores %s"::formatted);
+        return Stream.concat(ignored, lab.engine() == Engine.TURTLED ? noEffect : Stream.of())
                 .toList();
     }
 
-    private Lab tuned(Lab lab, List<NodeSpec> nodes) {
+    private Lab withSettings(Lab lab, List<NodeSpec> nodes) {
         var settings = lab.settings();
         for (var text : given) {
-            settings = Typed.of(text).over(settings, lab, nodes);
+            settings = Assignment.of(text).applyTo(settings, lab, nodes);
         }
         try {
             return lab.withSettings(settings);
         } catch (IllegalArgumentException e) {
-            throw Given.wrong("%s: %s".formatted(words(), e.getMessage()));
+            throw OptionValues.invalid("%s: %s".formatted(asArguments(), e.getMessage()));
         }
     }
 
     /** One setting. */
-    private record Typed(String text, String key, String value) {
+    private record Assignment(String text, String key, String value) {
 
-        static Typed of(String text) {
+        static Assignment of(String text) {
             int end = text.indexOf('=');
             if (end < 1) {
-                throw Given.wrong("--set %s: use FLAG=VALUE".formatted(text));
+                throw OptionValues.invalid("--set %s: use FLAG=VALUE".formatted(text));
             }
-            return new Typed(text, text.substring(0, end), text.substring(end + 1));
+            return new Assignment(text, text.substring(0, end), text.substring(end + 1));
         }
 
-        Settings over(Settings settings, Lab lab, List<NodeSpec> nodes) {
+        LabSettings applyTo(LabSettings settings, Lab lab, List<NodeSpec> nodes) {
             try {
                 var changed = settings;
                 for (var each : keys(lab, nodes)) {
@@ -97,7 +97,7 @@ public final class SetOptions {
                 }
                 return changed;
             } catch (IllegalArgumentException e) {
-                throw Given.wrong("--set %s: %s".formatted(text, e.getMessage()));
+                throw OptionValues.invalid("--set %s: %s".formatted(text, e.getMessage()));
             }
         }
 
@@ -119,9 +119,9 @@ public final class SetOptions {
                 .collect(Collectors.toMap(it -> it, lab.settings()::variables));
     }
 
-    private String words() {
+    private String asArguments() {
         return given.stream()
-                .map(it -> Command.of("--set", it).shown())
+                .map(it -> ShellCommand.of("--set", it).commandLine())
                 .collect(Collectors.joining(" "));
     }
 }

@@ -4,38 +4,38 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import turtlelab.classroom.lesson.progress.Progress;
-import turtlelab.classroom.room.learner.Learner;
-import turtlelab.classroom.room.message.Message;
+import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.classroom.room.learner.RoomLearner;
+import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.lesson.Desk;
+import turtlelab.labctl.lesson.ProgressStore;
 
 /**
  * An adapter that exposes this lab's lesson progress to a room.
  */
-final class LessonLearner implements Learner {
-    private static final int MOST_NOTICES = 3;
+final class LessonLearner implements RoomLearner {
+    private static final int MAX_NOTICES = 3;
 
     private final LabOptions options;
-    private final Desk desk;
+    private final ProgressStore store;
 
     LessonLearner(LabOptions options) {
         this.options = options;
-        desk = new Desk(options.folder());
+        store = new ProgressStore(options.folder());
     }
 
     @Override
-    public Message.At at() {
+    public SeatMessage.At progress() {
         var version =
                 Objects.requireNonNullElse(
                         getClass().getPackage().getImplementationVersion(), "development");
-        return desk.progress().map(it -> at(it, version)).orElse(Message.At.nothing(version));
+        return store.progress().map(it -> progress(it, version)).orElse(SeatMessage.At.nothing(version));
     }
 
-    private static Message.At at(Progress it, String version) {
+    private static SeatMessage.At progress(LessonProgress it, String version) {
         long seconds = (Instant.now().toEpochMilli() - it.lastMet()) / 1000;
-        return new Message.At(
+        return new SeatMessage.At(
                 it.lesson(),
                 it.step(),
                 it.met(),
@@ -49,19 +49,19 @@ final class LessonLearner implements Learner {
  * Appends the message to the latest unread ones.
  */
     @Override
-    public synchronized void tell(String line) {
+    public synchronized void show(String line) {
         var lines = new ArrayList<String>();
-        desk.notice().ifPresent(it -> lines.addAll(List.of(it.split(Desk.BETWEEN_NOTICES, -1))));
+        store.notice().ifPresent(it -> lines.addAll(List.of(it.split(ProgressStore.NOTICE_SEPARATOR, -1))));
         lines.remove(line);
         lines.add(line);
-        var latest = lines.subList(Math.max(0, lines.size() - MOST_NOTICES), lines.size());
-        desk.setNotice(String.join(Desk.BETWEEN_NOTICES, latest));
+        var latest = lines.subList(Math.max(0, lines.size() - MAX_NOTICES), lines.size());
+        store.setNotice(String.join(ProgressStore.NOTICE_SEPARATOR, latest));
     }
 
     @Override
     public boolean reset() {
         var home = options.folder().path().resolveSibling("");
-        var words = List.of("lesson", "reset", "--lab", home.toString());
-        return options.caller().call(options.session().in(home), words) == ExitCodes.OK;
+        var args = List.of("lesson", "reset", "--lab", home.toString());
+        return options.invoker().call(options.session().in(home), args) == ExitCodes.OK;
     }
 }

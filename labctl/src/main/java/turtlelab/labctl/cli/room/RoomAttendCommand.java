@@ -2,28 +2,28 @@ package turtlelab.labctl.cli.room;
 
 import java.time.InstantSource;
 import picocli.CommandLine.Command;
-import turtlelab.classroom.room.learner.Attendance;
+import turtlelab.classroom.room.learner.SeatSession;
 
-/** {@code labctl room attend}: what the {@link Messenger} runs. */
+/** {@code labctl room attend}: what the {@link RoomAgent} runs. */
 @Command(
         name = RoomAttendCommand.NAME,
         hidden = true,
         header = "Keep the seat up to date; `room join` runs this in the background.",
         footer = {"%nExample:", "  labctl room attend"})
-final class RoomAttendCommand extends RoomVerb {
+final class RoomAttendCommand extends BaseRoomCommand {
     static final String NAME = "attend";
 
     @Override
     void run() throws InterruptedException {
-        var seat = messenger().seat();
+        var seat = agent().seat();
         var membership = seat.membership().orElseThrow(RoomHelpCommand::inNoRoom);
         var learner = new LessonLearner(options);
         var end =
-                new Attendance(seat, learner, time(), InstantSource.system())
-                        .attend(membership, membership.line());
+                new SeatSession(seat, learner, time(), InstantSource.system())
+                        .run(membership, membership.client());
         if (end.isPresent()) {
-            learner.tell("You share nothing any more: " + end.get() + ".");
-            messenger().forget();
+            learner.show("You share nothing any more: " + end.get() + ".");
+            agent().removeSeat();
         }
     }
 }

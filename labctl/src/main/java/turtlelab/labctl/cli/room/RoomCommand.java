@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.room.learner.Membership;
+import turtlelab.classroom.room.learner.RoomMembership;
 import turtlelab.join.base.Json;
-import turtlelab.labctl.lesson.Desk;
+import turtlelab.labctl.lesson.ProgressStore;
 
 /** {@code labctl room}. */
 @Command(
@@ -34,32 +34,32 @@ import turtlelab.labctl.lesson.Desk;
             "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",
             "  labctl room"
         })
-public final class RoomCommand extends RoomVerb {
+public final class RoomCommand extends BaseRoomCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     @Override
     void run() {
-        var messenger = messenger();
-        messenger.wake();
-        var membership = messenger.seat().membership();
-        var silence = messenger.seat().silentSince();
+        var agent = agent();
+        agent.ensureRunning();
+        var membership = agent.seat().membership();
+        var silentSince = agent.seat().unreachableSince();
         if (json) {
-            print(Json.write(facts(membership, silence)));
+            print(Json.write(facts(membership, silentSince)));
         } else if (membership.isPresent()) {
-            Sharing.of(membership.get()).forEach(this::print);
-            silence.map(Sharing::silence).ifPresent(this::print);
+            SharingNotices.of(membership.get()).forEach(this::print);
+            silentSince.map(SharingNotices::unreachable).ifPresent(this::print);
         } else {
             print("You are in no room, and share nothing. `labctl room join ADDRESS` joins one.");
         }
         if (!json) {
-            new Desk(options.folder())
+            new ProgressStore(options.folder())
                     .notice()
                     .ifPresent(it -> print("\nYour teacher says:\n" + it));
         }
     }
 
-    private Map<String, Object> facts(Optional<Membership> membership, Optional<Instant> silence) {
+    private Map<String, Object> facts(Optional<RoomMembership> membership, Optional<Instant> silentSince) {
         var facts = new LinkedHashMap<String, Object>();
         facts.put("joined", membership.isPresent());
         membership.ifPresent(
@@ -69,10 +69,10 @@ public final class RoomCommand extends RoomVerb {
                     facts.put("name", it.name());
                     facts.put("teacherMayReset", it.mayReset());
                     facts.put("ends", it.ends().toString());
-                    facts.put("shares", new LessonLearner(options).at());
+                    facts.put("shares", new LessonLearner(options).progress());
                 });
-        silence.ifPresent(it -> facts.put("silentSince", it.toString()));
-        new Desk(options.folder()).notice().ifPresent(it -> facts.put("notice", it));
+        silentSince.ifPresent(it -> facts.put("silentSince", it.toString()));
+        new ProgressStore(options.folder()).notice().ifPresent(it -> facts.put("notice", it));
         return facts;
     }
 }

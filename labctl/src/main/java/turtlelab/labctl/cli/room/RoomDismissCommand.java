@@ -4,9 +4,9 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.room.teacher.Order;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.teacher.TeacherCommand;
+import turtlelab.labctl.cli.open.OptionValues;
 
 /** {@code labctl room dismiss}. */
 @Command(
@@ -14,7 +14,7 @@ import turtlelab.labctl.cli.open.Given;
         header = "Dismiss one seat of your room, or all of them.",
         description = "They stop sharing, and their labs keep running. Their rows are kept for the CSV.",
         footer = {"%nExamples:", "  labctl room dismiss 3", "  labctl room dismiss --all"})
-final class RoomDismissCommand extends RoomVerb {
+final class RoomDismissCommand extends BaseRoomCommand {
     @Parameters(arity = "0..1", paramLabel = "SEAT", description = "Its number in `room show`.")
     private @Nullable Integer seat;
 
@@ -27,9 +27,9 @@ final class RoomDismissCommand extends RoomVerb {
     @Override
     void run() {
         if (all == (seat != null)) {
-            throw Given.wrong("name one seat, or pass --all");
+            throw OptionValues.invalid("name one seat, or pass --all");
         }
-        int meant = seat == null ? Roll.EVERYBODY : oneSeat("seat", seat);
-        print("Dismissed " + seats(give(new Order.Dismiss(meant, reason)).seats()) + ".");
+        int target = seat == null ? RoomRoster.EVERYBODY : oneSeat("seat", seat);
+        print("Dismissed " + seats(send(new TeacherCommand.Dismiss(target, reason)).seats()) + ".");
     }
 }

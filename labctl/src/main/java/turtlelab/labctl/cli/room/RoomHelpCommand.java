@@ -5,10 +5,10 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.message.Message;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.Reason;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.classroom.room.message.SeatMessage;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.IoErrors;
+import turtlelab.labctl.cli.open.OptionValues;
 
 /** {@code labctl room help}. */
 @Command(
@@ -21,31 +21,31 @@ import turtlelab.labctl.cli.open.Given;
             "  labctl room help 'Why does nobody lead?'",
             "  labctl room help --lower"
         })
-final class RoomHelpCommand extends RoomVerb {
+final class RoomHelpCommand extends BaseRoomCommand {
     @Parameters(arity = "0..*", paramLabel = "QUESTION", description = "200 characters at most.")
     private List<String> question = List.of();
 
     @Option(names = "--lower", description = "Take your hand down.")
     private boolean lower;
 
-    static LabFailure inNoRoom() {
-        return Given.wrong(
+    static LabException inNoRoom() {
+        return OptionValues.invalid(
                 "you are in no room: `labctl room join ADDRESS` joins one, and"
                         + " `labctl room --help` explains it");
     }
 
     @Override
     void run() throws InterruptedException {
-        var help = new Message.Help(!lower, lower ? "" : String.join(" ", question));
-        messenger().wake();
-        var membership = messenger().seat().membership().orElseThrow(RoomHelpCommand::inNoRoom);
+        var help = new SeatMessage.Help(!lower, lower ? "" : String.join(" ", question));
+        agent().ensureRunning();
+        var membership = agent().seat().membership().orElseThrow(RoomHelpCommand::inNoRoom);
         try {
-            membership.line().insist(help, time());
+            membership.client().sendWithRetry(help, time());
         } catch (IOException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "the room does not answer (%s): call the teacher, or try again later"
-                            .formatted(Reason.of(e)),
+                            .formatted(IoErrors.describe(e)),
                     e);
         }
         print(lower ? "Your hand is down." : "Your hand is up. `labctl room` shows the answer.");

@@ -5,13 +5,13 @@ import java.time.Instant;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.learner.Line;
-import turtlelab.classroom.room.learner.Membership;
-import turtlelab.classroom.room.message.Carrier;
-import turtlelab.classroom.room.message.Message;
+import turtlelab.classroom.room.learner.SeatClient;
+import turtlelab.classroom.room.learner.RoomMembership;
+import turtlelab.classroom.room.message.RoomTransport;
+import turtlelab.classroom.room.message.SeatMessage;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.base.Reason;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.IoErrors;
 
 /** {@code labctl room join}. */
 @Command(
@@ -24,7 +24,7 @@ import turtlelab.join.base.Reason;
             "  labctl room join 192.168.1.20 --code K7M-2QX --name Ada",
             "  labctl room join 192.168.1.20 --code K7M-2QX --show"
         })
-final class RoomJoinCommand extends RoomVerb {
+final class RoomJoinCommand extends BaseRoomCommand {
     @Parameters(paramLabel = "ADDRESS", description = "From the teacher's screen.")
     private String address = "";
 
@@ -49,7 +49,7 @@ final class RoomJoinCommand extends RoomVerb {
     @Override
     void run() throws InterruptedException {
         var room = RoomAddress.parse(address);
-        var join = new Message.Join(code, name);
+        var join = new SeatMessage.Join(code, name);
         try {
             if (show) {
                 show(room, join);
@@ -57,44 +57,44 @@ final class RoomJoinCommand extends RoomVerb {
                 join(room, join);
             }
         } catch (IOException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "no room answers at %s (%s): compare the address with the teacher's screen"
-                            .formatted(room, Reason.of(e)),
+                            .formatted(room, IoErrors.describe(e)),
                     e);
         }
     }
 
-    private void join(RoomAddress room, Message.Join join)
+    private void join(RoomAddress room, SeatMessage.Join join)
             throws IOException, InterruptedException {
-        var messenger = messenger();
-        var before = messenger.seat().membership();
-        var isHere = before.filter(it -> it.address().equals(room.toString()));
-        var line = isHere.map(Membership::line).orElse(new Line(Carrier.to(room), ""));
-        var ticket = line.join(join);
-        if (before.isPresent() && isHere.isEmpty()) {
-            var _ = before.get().leave(new Message.Leave(""), time());
+        var agent = agent();
+        var before = agent.seat().membership();
+        var sameRoom = before.filter(it -> it.address().equals(room.toString()));
+        var client = sameRoom.map(RoomMembership::client).orElse(new SeatClient(RoomTransport.to(room), ""));
+        var ticket = client.join(join);
+        if (before.isPresent() && sameRoom.isEmpty()) {
+            var _ = before.get().leave(new SeatMessage.Leave(""), time());
         }
         long now = Instant.now().toEpochMilli();
-        var membership = new Membership(room.toString(), ticket, join.name(), mayReset, now);
-        messenger.end();
-        messenger.seat().take(membership);
-        messenger.wake();
-        Sharing.of(membership).forEach(this::print);
+        var membership = new RoomMembership(room.toString(), ticket, join.name(), mayReset, now);
+        agent.stop();
+        agent.seat().save(membership);
+        agent.ensureRunning();
+        SharingNotices.of(membership).forEach(this::print);
     }
 
-    private void show(RoomAddress room, Message.Join join) throws IOException {
-        Carrier printer =
+    private void show(RoomAddress room, SeatMessage.Join join) throws IOException {
+        RoomTransport printer =
                 (path, _, json) -> {
                     print("POST " + room.url() + path + " " + json);
                     return "";
                 };
-        var line = new Line(printer, "");
-        line.tell(join);
-        line.tell(new LessonLearner(options).at());
-        line.tell(new Message.Listen(0));
-        line.tell(new Message.Help(true, "only what you type after `labctl room help`"));
-        line.tell(new Message.Leave(""));
-        tell("Nothing was sent. There are no other messages; `at` goes out every 5 s.");
+        var client = new SeatClient(printer, "");
+        client.send(join);
+        client.send(new LessonLearner(options).progress());
+        client.send(new SeatMessage.Listen(0));
+        client.send(new SeatMessage.Help(true, "only what you type after `labctl room help`"));
+        client.send(new SeatMessage.Leave(""));
+        printErr("Nothing was sent. There are no other messages; `at` goes out every 5 s.");
     }
 }

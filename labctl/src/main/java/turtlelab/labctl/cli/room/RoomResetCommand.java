@@ -2,7 +2,7 @@ package turtlelab.labctl.cli.room;
 
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.teacher.Order;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 
 /** {@code labctl room reset}. */
 @Command(
@@ -10,13 +10,13 @@ import turtlelab.classroom.room.teacher.Order;
         header = "Ask one seat of your room to restart its lesson.",
         description = "It is done without asking only where the learner has allowed that.",
         footer = {"%nExample:", "  labctl room reset 3"})
-final class RoomResetCommand extends RoomVerb {
+final class RoomResetCommand extends BaseRoomCommand {
     @Parameters(paramLabel = "SEAT", description = "Its number in `room show`.")
     private int seat;
 
     @Override
     void run() {
-        var _ = give(new Order.Reset(oneSeat("seat", seat)));
+        var _ = send(new TeacherCommand.Reset(oneSeat("seat", seat)));
         print("Sent the reset to seat " + seat + ". The learner is asked, or has allowed it.");
     }
 }

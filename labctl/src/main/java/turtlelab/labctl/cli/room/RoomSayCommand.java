@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.room.teacher.Order;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 
 /** {@code labctl room say}. */
 @Command(
@@ -20,7 +20,7 @@ import turtlelab.classroom.room.teacher.Order;
             "  labctl room say 'Break until eleven.'",
             "  labctl room say --to 3 'Count the voters.'"
         })
-final class RoomSayCommand extends RoomVerb {
+final class RoomSayCommand extends BaseRoomCommand {
     @Parameters(arity = "1..*", paramLabel = "TEXT", description = "500 characters at most.")
     private List<String> text = List.of();
 
@@ -29,8 +29,8 @@ final class RoomSayCommand extends RoomVerb {
 
     @Override
     void run() {
-        int seat = to == null ? Roll.EVERYBODY : oneSeat("--to", to);
-        var done = give(new Order.Say(seat, String.join(" ", text)));
+        int seat = to == null ? RoomRoster.EVERYBODY : oneSeat("--to", to);
+        var done = send(new TeacherCommand.Say(seat, String.join(" ", text)));
         print("Sent to " + (to == null ? seats(done.seats()) : "seat " + to) + ".");
     }
 }

@@ -7,14 +7,14 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.room.roll.Store;
-import turtlelab.classroom.room.teacher.Order;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.roll.RosterStore;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.classroom.room.teacher.RoomServer;
-import turtlelab.drivers.exec.CtrlC;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.cli.view.Browser;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.view.BrowserOpener;
 
 /** {@code labctl room serve}. */
 @Command(
@@ -27,7 +27,7 @@ import turtlelab.labctl.cli.view.Browser;
             "  labctl room serve --listen 192.168.1.20",
             "  labctl room serve --forget"
         })
-final class RoomServeCommand extends RoomVerb {
+final class RoomServeCommand extends BaseRoomCommand {
     @Option(
             names = "--listen",
             paramLabel = "ADDRESS",
@@ -37,7 +37,7 @@ final class RoomServeCommand extends RoomVerb {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Default: " + RoomAddress.USUAL_PORT + "; 0 takes a free one.")
+            description = "Default: " + RoomAddress.DEFAULT_PORT + "; 0 takes a free one.")
     private @Nullable Integer port;
 
     @Option(names = "--forget", description = "Remove what is stored, and store nothing.")
@@ -48,72 +48,72 @@ final class RoomServeCommand extends RoomVerb {
 
     @Override
     void run() throws InterruptedException {
-        var where = where();
+        var address = address();
         room().show().ifPresent(RoomServeCommand::refuseSecond);
-        var store = forget ? Store.none() : room().store();
-        var plans = Lessons.plans(options.session());
-        var roll = new Roll(store, plans, InstantSource.system(), new SecureRandom());
-        try (var _ = CtrlC.interruptsThisThread(() -> tell("Closing the room. All labs keep running."));
-                var _ = (Tidying) messenger()::tidy;
-                var server = open(where, roll);
-                var browser = new Browser(options.session())) {
+        var store = forget ? RosterStore.none() : room().store();
+        var plans = LessonPlans.plans(options.session());
+        var roster = new RoomRoster(store, plans, InstantSource.system(), new SecureRandom());
+        try (var _ = CtrlCHandler.interruptsThisThread(() -> printErr("Closing the room. All labs keep running."));
+                var _ = (Cleanup) agent()::removeIfEmpty;
+                var server = open(address, roster);
+                var browser = new BrowserOpener(options.session())) {
             if (forget) {
-                room().roll().delete();
+                room().roster().delete();
             }
-            announce(server, roll);
+            announce(server, roster);
             if (!noOpen && browser.open(server.page())) {
-                tell("The page opens in your browser.");
+                printErr("The page opens in your browser.");
             }
-            server.stayWhileUsed(this::tell);
-            tell("No requests for an hour: closing the room.");
+            server.runUntilIdle(this::printErr);
+            printErr("No requests for an hour: closing the room.");
         }
     }
 
     /** The last step of closing, which Ctrl-C must wait for. */
-    private interface Tidying extends AutoCloseable {
+    private interface Cleanup extends AutoCloseable {
         @Override
         void close();
     }
 
-    private RoomAddress where() {
+    private RoomAddress address() {
         if ("0.0.0.0".equals(listen)) {
-            throw Given.wrong("--listen 0.0.0.0: name one address" + choice());
+            throw OptionValues.invalid("--listen 0.0.0.0: name one address" + addressHint());
         }
         var named = listen == null ? options.session().host() : listen;
         return RoomAddress.parse(port == null ? named : named + ":" + port);
     }
 
-    private static String choice() {
+    private static String addressHint() {
         var own = RoomAddress.ofThisMachine();
         return own.isEmpty() ? "" : "; this machine has " + String.join(", ", own);
     }
 
-    private static void refuseSecond(Order.Shown open) {
-        throw new LabFailure(
-                LabFailure.Kind.REFUSED,
+    private static void refuseSecond(TeacherCommand.Shown open) {
+        throw new LabException(
+                LabException.Kind.REFUSED,
                 "a room is open here already, at %s: see `labctl room show`, or end it by Ctrl-C"
                         .formatted(open.address()));
     }
 
-    private RoomServer open(RoomAddress where, Roll roll) {
+    private RoomServer open(RoomAddress address, RoomRoster roster) {
         try {
-            return RoomServer.open(where, roll, room(), time());
+            return RoomServer.open(address, roster, room(), time());
         } catch (IOException e) {
-            throw new LabFailure(LabFailure.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void announce(RoomServer server, Roll roll) {
-        print(invitation(server.address().toString(), roll.code()));
+    private void announce(RoomServer server, RoomRoster roster) {
+        print(invitation(server.address().toString(), roster.code()));
         print("Your own page: " + server.page());
         if (server.address().host().isLoopbackAddress()) {
-            tell("Only this machine can join. For others use --listen ADDRESS" + choice() + ".");
+            printErr("Only this machine can join. For others use --listen ADDRESS" + addressHint() + ".");
         } else {
-            tell("Traffic is not encrypted: anyone on this network can read names, lessons and");
-            tell("messages, and impersonate a seat. Open your page on this machine only.");
+            printErr("Traffic is not encrypted: anyone on this network can read names, lessons and");
+            printErr("messages, and impersonate a seat. Open your page on this machine only.");
         }
-        if (!roll.rows().isEmpty()) {
-            tell("The room remembers " + seats(roll.rows().size()) + "; --forget begins anew.");
+        if (!roster.rows().isEmpty()) {
+            printErr("The room remembers " + seats(roster.rows().size()) + "; --forget begins anew.");
         }
     }
 }

@@ -9,13 +9,13 @@ import java.util.Map;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import turtlelab.classroom.room.roll.Csv;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.room.roll.Row;
-import turtlelab.classroom.room.teacher.Order;
+import turtlelab.classroom.room.roll.RosterCsv;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.roll.RosterRow;
+import turtlelab.classroom.room.teacher.TeacherCommand;
 import turtlelab.join.base.Json;
-import turtlelab.labctl.cli.open.Given;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl room show}. */
 @Command(
@@ -23,7 +23,7 @@ import turtlelab.labctl.render.Table;
         header = "List the seats of your room: raised hands first, then who is stuck.",
         description = "Works also for 24 hours after the room has closed.",
         footer = {"%nExamples:", "  labctl room show", "  labctl room show --csv >class.csv"})
-final class RoomShowCommand extends RoomVerb {
+final class RoomShowCommand extends BaseRoomCommand {
     @Option(names = "--csv", description = "Print CSV.")
     private boolean csv;
 
@@ -33,15 +33,15 @@ final class RoomShowCommand extends RoomVerb {
     @Override
     void run() {
         if (csv && json) {
-            throw Given.wrong("choose one: --csv or --json");
+            throw OptionValues.invalid("choose one: --csv or --json");
         }
         var open = room().show();
-        var rows = open.map(Order.Shown::seats).orElseGet(this::stored);
+        var rows = open.map(TeacherCommand.Shown::seats).orElseGet(this::stored);
         if (csv) {
-            var bytes = Csv.of(rows).getBytes(UTF_8);
+            var bytes = RosterCsv.of(rows).getBytes(UTF_8);
             options.session().streams().out().writeBytes(bytes);
         } else if (json) {
-            print(Json.write(open.orElse(new Order.Shown("", "", rows))));
+            print(Json.write(open.orElse(new TeacherCommand.Shown("", "", rows))));
         } else {
             open.ifPresent(it -> print(invitation(it.address(), it.code())));
             table(rows).forEach(this::print);
@@ -49,30 +49,30 @@ final class RoomShowCommand extends RoomVerb {
         }
     }
 
-    private List<Row> stored() {
-        var roll = new Roll(room().store(), Map.of(), InstantSource.system(), new SecureRandom());
-        var rows = roll.rows();
+    private List<RosterRow> stored() {
+        var roster = new RoomRoster(room().store(), Map.of(), InstantSource.system(), new SecureRandom());
+        var rows = roster.rows();
         if (rows.isEmpty()) {
-            messenger().tidy();
+            agent().removeIfEmpty();
             throw closed();
         }
-        tell("The room is closed. This is what it has stored.");
+        printErr("The room is closed. This is what it has stored.");
         return rows;
     }
 
-    private List<String> table(List<Row> rows) {
+    private List<String> table(List<RosterRow> rows) {
         if (rows.isEmpty()) {
             return List.of("Nobody has joined yet.");
         }
         var table =
-                new Table("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
+                new TerminalTable("SEAT", "NAME", "STATE", "LESSON", "STEP", "SINCE", "ATTEMPTS", "HINTS");
         rows.forEach(row -> table.row(cells(row)));
         return table.lines(options.session().terminal().width());
     }
 
-    private static String[] cells(Row row) {
+    private static String[] cells(RosterRow row) {
         var step = row.step() + (row.steps() == 0 ? "" : "/" + row.steps());
-        var since = Row.length(row.seconds());
+        var since = RosterRow.formatSeconds(row.seconds());
         var who =
                 Stream.of(
                         String.valueOf(row.seat()),
@@ -87,8 +87,8 @@ final class RoomShowCommand extends RoomVerb {
     /**
  * Details that are too long for a table cell.
  */
-    private static Stream<String> remarks(Row row) {
-        var hand = "hand up for " + Row.length(row.handSeconds());
+    private static Stream<String> remarks(RosterRow row) {
+        var hand = "hand up for " + RosterRow.formatSeconds(row.handSeconds());
         var asks = row.question().isEmpty() ? hand : hand + ": " + row.question();
         return Stream.of(row.hand() ? asks : "", row.remark())
                 .filter(it -> !it.isEmpty())

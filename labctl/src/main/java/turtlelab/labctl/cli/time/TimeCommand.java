@@ -9,11 +9,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.join.motion.Pace;
+import turtlelab.join.motion.ClockSpeed;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.motion.Timekeeper;
+import turtlelab.labctl.motion.TimeController;
 
 /** {@code labctl time}. */
 @Command(
@@ -39,74 +39,74 @@ import turtlelab.labctl.motion.Timekeeper;
         })
 public final class TimeCommand implements Callable<Integer> {
 
-    private static final String WORDS = "normal, 0.1x, 0.01x, manual, next, deliver or drop";
-    private static final String LISTED = "`labctl time` lists them";
+    private static final String ACTIONS = "normal, 0.1x, 0.01x, manual, next, deliver or drop";
+    private static final String LIST_HINT = "`labctl time` lists them";
 
     @Mixin private final LabOptions options = new LabOptions();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = WORDS + ".")
-    private @Nullable String word;
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ACTION", description = ACTIONS + ".")
+    private @Nullable String action;
 
     @Parameters(index = "1", arity = "0..1", paramLabel = "NUMBER", description = "The number of a held message.")
     private @Nullable String number;
 
     private interface Step {
-        List<String> by(Timekeeper keeper) throws InterruptedException;
+        List<String> apply(TimeController control) throws InterruptedException;
     }
 
     @Override
     public Integer call() throws InterruptedException {
         var step = step();
-        var lab = options.raised();
-        var keeper = new Timekeeper(lab);
-        var happened = step.by(keeper);
-        var printed = new PrintedTime(lab, lab.lodge().pace(), happened, keeper.held());
+        var lab = options.existing();
+        var control = new TimeController(lab);
+        var happened = step.apply(control);
+        var printer = new TimePrinter(lab, lab.faultDaemon().pace(), happened, control.held());
         var out = options.session().streams().out();
         if (json) {
-            out.println(printed.json());
+            out.println(printer.json());
         } else {
-            printed.lines(options.session().terminal().width()).forEach(out::println);
+            printer.lines(options.session().terminal().width()).forEach(out::println);
         }
         return ExitCodes.OK;
     }
 
     private Step step() {
-        if (word == null) {
+        if (action == null) {
             return _ -> List.of();
         }
-        if (word.equals("deliver") || word.equals("go")) {
+        if (action.equals("deliver") || action.equals("go")) {
             var which = number();
-            return keeper -> keeper.go(which);
+            return control -> control.deliverHeld(which);
         }
-        if (word.equals("drop") || word.equals("lose")) {
-            long which = number().orElseThrow(() -> Given.wrong("drop which message? " + LISTED));
-            return keeper -> keeper.lose(which);
+        if (action.equals("drop") || action.equals("lose")) {
+            long which = number().orElseThrow(() -> OptionValues.invalid("drop which message? " + LIST_HINT));
+            return control -> control.dropHeld(which);
         }
-        Step step = word.equals("next") ? Timekeeper::next : setting(word);
+        Step step = action.equals("next") ? TimeController::next : setting(action);
         if (number != null) {
-            throw Given.wrong("time %s takes no number: leave %s out".formatted(word, number));
+            throw OptionValues.invalid("time %s takes no number: leave %s out".formatted(action, number));
         }
         return step;
     }
 
-    private static Step setting(String word) {
-        var pace =
-                Stream.of(Pace.values())
-                        .filter(it -> it.label().equals(word) || it.toString().equals(word))
+    private static Step setting(String action) {
+        var clockSpeed =
+                Stream.of(ClockSpeed.values())
+                        .filter(it -> it.label().equals(action) || it.toString().equals(action))
                         .findFirst()
-                        .orElseThrow(() -> Given.wrong("time %s: use %s".formatted(word, WORDS)));
-        return keeper -> {
-            keeper.set(pace);
+                        .orElseThrow(() -> OptionValues.invalid("time %s: use %s".formatted(action, ACTIONS)));
+        return control -> {
+            control.set(clockSpeed);
             return List.of();
         };
     }
 
     private Optional<Long> number() {
         if (number != null && !number.matches("[0-9]{1,18}")) {
-            throw Given.wrong("%s is not a message number: %s".formatted(number, LISTED));
+            throw OptionValues.invalid("%s is not a message number: %s".formatted(number, LIST_HINT));
         }
         return Optional.ofNullable(number).map(Long::valueOf);
     }

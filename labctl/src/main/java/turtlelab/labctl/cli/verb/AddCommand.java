@@ -11,9 +11,9 @@ import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Within;
-import turtlelab.labctl.lab.NodeNumbers;
-import turtlelab.labctl.lab.action.Add;
+import turtlelab.labctl.cli.open.TimeoutOption;
+import turtlelab.labctl.lab.NodeNumbering;
+import turtlelab.labctl.lab.action.AddNodeAction;
 
 /** {@code labctl add}. */
 @Command(
@@ -24,11 +24,11 @@ import turtlelab.labctl.lab.action.Add;
         footer = {"%nExamples:", "  labctl add", "  labctl add turtle4 --voter"})
 public final class AddCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF =
+    private static final String INTERRUPT_HINT =
             "See `labctl status` and `labctl ctl member list` for how far it has got.";
 
     @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final Within within = new Within();
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Option(
             names = "--voter",
@@ -43,12 +43,12 @@ public final class AddCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
+        var lab = options.existing();
         var session = options.session();
-        var manner = new Add.Manner(!voter, Duration.ZERO, within.limit(lab));
-        try (var progress = session.progress(BROKEN_OFF)) {
+        var mode = new AddNodeAction.Options(!voter, Duration.ZERO, timeout.limit(lab));
+        try (var progress = session.progress(INTERRUPT_HINT)) {
             var node =
-                    new Add(lab, progress, manner)
+                    new AddNodeAction(lab, progress, mode)
                             .run(name.isEmpty() ? nextName(lab.lab().nodes()) : name);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
@@ -62,7 +62,7 @@ public final class AddCommand implements Callable<Integer> {
         var counted = new ArrayList<>(nodes);
         var taken = nodes.stream().map(NodeSpec::name).toList();
         do {
-            counted.add(NodeNumbers.next(counted));
+            counted.add(NodeNumbering.next(counted));
         } while (taken.contains(counted.getLast().name()));
         return counted.getLast().name();
     }

@@ -11,11 +11,11 @@ import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.NodeCount;
-import turtlelab.labctl.lab.Bootstrap;
+import turtlelab.labctl.cli.open.NodeCountOption;
+import turtlelab.labctl.lab.BootstrapConfig;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
-import turtlelab.labctl.setting.Notation;
+import turtlelab.labctl.setting.SettingsFormatter;
 
 /** {@code labctl config}. */
 @Command(
@@ -31,7 +31,7 @@ import turtlelab.labctl.setting.Notation;
 public final class ConfigCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final NodeCount count = new NodeCount();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
 
     @Parameters(
             arity = "0..*",
@@ -54,8 +54,8 @@ public final class ConfigCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var raised = options.ifRaised();
-        var lab = raised.orElseGet(() -> options.planned(count.value()));
+        var existing = options.find();
+        var lab = existing.orElseGet(() -> options.planned(count.value()));
         var nodes =
                 names.isEmpty()
                         ? lab.lab().nodes()
@@ -63,7 +63,7 @@ public final class ConfigCommand implements Callable<Integer> {
         var out = options.session().streams().out();
         for (var node : nodes) {
             out.print(nodes.size() == 1 ? "" : "# " + node.name() + System.lineSeparator());
-            out.print(text(conf(lab, node, raised)));
+            out.print(text(conf(lab, node, existing)));
         }
         return ExitCodes.OK;
     }
@@ -72,13 +72,13 @@ public final class ConfigCommand implements Callable<Integer> {
         return switch (format) {
             case null -> conf.render();
             case ENV -> conf.forEtcd().render();
-            case YAML -> Notation.yaml(conf.forEtcd().settings());
-            case FLAGS -> Notation.flags(conf.forEtcd().settings());
+            case YAML -> SettingsFormatter.yaml(conf.forEtcd().settings());
+            case FLAGS -> SettingsFormatter.flags(conf.forEtcd().settings());
         };
     }
 
-    private static NodeConf conf(LiveLab lab, NodeSpec node, Optional<LiveLab> raised) {
-        return raised.filter(it -> it.isProvisioned(node))
+    private static NodeConf conf(LiveLab lab, NodeSpec node, Optional<LiveLab> existing) {
+        return existing.filter(it -> it.isProvisioned(node))
                 .map(it -> it.conf(node))
                 .orElseGet(
                         () ->
@@ -86,6 +86,6 @@ public final class ConfigCommand implements Callable<Integer> {
                                         lab.lab(),
                                         lab.driver(),
                                         node,
-                                        Bootstrap.founding(lab.lab(), lab.driver())));
+                                        BootstrapConfig.newCluster(lab.lab(), lab.driver())));
     }
 }

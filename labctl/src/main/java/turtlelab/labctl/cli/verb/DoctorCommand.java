@@ -9,9 +9,9 @@ import picocli.CommandLine.Option;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.NodeCount;
+import turtlelab.labctl.cli.open.NodeCountOption;
 import turtlelab.labctl.doctor.Doctor;
-import turtlelab.labctl.lab.room.Finding;
+import turtlelab.labctl.lab.room.Diagnostic;
 
 /** {@code labctl doctor}. */
 @Command(
@@ -29,7 +29,7 @@ import turtlelab.labctl.lab.room.Finding;
 public final class DoctorCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final NodeCount count = new NodeCount();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
@@ -39,29 +39,29 @@ public final class DoctorCommand implements Callable<Integer> {
         var session = options.session();
         var lab = options.planned(count.value());
         var findings =
-                new Doctor(lab, session.surroundings().programs(), session.environment()).examine();
-        long problems = findings.stream().filter(Finding::isProblem).count();
+                new Doctor(lab, session.context().programLocator(), session.environment()).examine();
+        long problems = findings.stream().filter(Diagnostic::isProblem).count();
         var out = session.streams().out();
         if (json) {
-            out.println(Json.write(findings.stream().map(Told::of).toList()));
+            out.println(Json.write(findings.stream().map(FindingJson::of).toList()));
         } else {
-            tell(findings, problems, out);
+            print(findings, problems, out);
         }
         return problems == 0 ? ExitCodes.OK : ExitCodes.CHECK_FAILED;
     }
 
     /** A finding in JSON. */
-    private record Told(String level, String what, String cure) {
-        static Told of(Finding finding) {
-            return new Told(finding.level().toString(), finding.what(), finding.cure());
+    private record FindingJson(String level, String what, String cure) {
+        static FindingJson of(Diagnostic diagnostic) {
+            return new FindingJson(diagnostic.level().toString(), diagnostic.what(), diagnostic.fix());
         }
     }
 
-    private static void tell(List<Finding> findings, long problems, PrintStream out) {
-        for (var finding : findings) {
-            out.println("%-8s %s".formatted(finding.level(), finding.what()));
-            if (!finding.cure().isEmpty()) {
-                out.println("         fix: " + finding.cure());
+    private static void print(List<Diagnostic> findings, long problems, PrintStream out) {
+        for (var diagnostic : findings) {
+            out.println("%-8s %s".formatted(diagnostic.level(), diagnostic.what()));
+            if (!diagnostic.fix().isEmpty()) {
+                out.println("         fix: " + diagnostic.fix());
             }
         }
         out.println(problems == 0 ? "No problem found." : "Problems: " + problems);

@@ -7,10 +7,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.dns.Publication;
-import turtlelab.labctl.incident.Dossier;
+import turtlelab.labctl.dns.DnsRegistration;
+import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.Down;
+import turtlelab.labctl.lab.action.DownAction;
 
 /** {@code labctl down}. */
 @Command(
@@ -21,7 +21,7 @@ import turtlelab.labctl.lab.action.Down;
         footer = {"%nExample:", "  labctl down"})
 public final class DownCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF = "What is left stays recorded: `labctl down` continues.";
+    private static final String INTERRUPT_HINT = "What is left stays recorded: `labctl down` continues.";
     private static final String STILL_OPEN =
             "An incident is still open: `labctl incident finish --give-up` ends it.";
 
@@ -36,16 +36,16 @@ public final class DownCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.ifRaised();
+        var lab = options.find();
         if (lab.isPresent()) {
             down(lab.get());
         } else {
             options.session()
                     .streams()
                     .err()
-                    .println("No lab exists: nothing to remove." + options.seats());
+                    .println("No lab exists: nothing to remove." + options.seatHint());
         }
-        var incident = new Dossier(options.folder());
+        var incident = new IncidentStore(options.folder());
         if (incident.isOpen()) {
             options.session().streams().err().println(STILL_OPEN);
         } else {
@@ -56,9 +56,9 @@ public final class DownCommand implements Callable<Integer> {
 
     private void down(LiveLab lab) throws InterruptedException {
         var session = options.session();
-        try (var progress = session.progress(BROKEN_OFF)) {
-            Publication.of(lab).ifPresent(it -> it.withdraw(lab, progress));
-            new Down(lab, progress, Duration.ofSeconds(seconds)).run();
+        try (var progress = session.progress(INTERRUPT_HINT)) {
+            DnsRegistration.of(lab).ifPresent(it -> it.unpublish(lab, progress));
+            new DownAction(lab, progress, Duration.ofSeconds(seconds)).run();
         }
     }
 }

@@ -8,9 +8,9 @@ import picocli.CommandLine;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Nodes;
+import turtlelab.labctl.cli.open.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl exec}. */
@@ -38,23 +38,23 @@ public final class ExecCommand implements Callable<Integer> {
             arity = "1..*",
             paramLabel = "COMMAND",
             description = "What to run.")
-    private List<String> words = List.of();
+    private List<String> args = List.of();
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
-        var node = Nodes.named(lab, name);
-        var command = Command.of(withoutDashes(words)).with(environment(lab, node));
+        var lab = options.existing();
+        var node = NodeArguments.named(lab, name);
+        var command = ShellCommand.of(withoutDashes(args)).with(environment(lab, node));
         return lab.driver().shell(node).attach(command, options.session().streams());
     }
 
     /**
  * Drops the optional {@code --} between the node and the command.
  */
-    private static List<String> withoutDashes(List<String> words) {
-        return words.size() > 1 && words.getFirst().equals("--")
-                ? words.subList(1, words.size())
-                : words;
+    private static List<String> withoutDashes(List<String> args) {
+        return args.size() > 1 && args.getFirst().equals("--")
+                ? args.subList(1, args.size())
+                : args;
     }
 
     /**
@@ -70,7 +70,7 @@ public final class ExecCommand implements Callable<Integer> {
         return Map.of(
                 "ETCDCTL_ENDPOINTS", lab.urls(node).client(),
                 "LAB_NODE", node.name(),
-                "LAB_ADDRESS", lab.driver().place(node).address(),
+                "LAB_ADDRESS", lab.driver().location(node).address(),
                 "LAB_ENDPOINTS", clientUrls(lab));
     }
 }

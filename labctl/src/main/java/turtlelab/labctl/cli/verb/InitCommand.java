@@ -12,16 +12,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.Drivers;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.vagrant.VagrantDriver;
-import turtlelab.join.base.Reason;
+import turtlelab.join.base.IoErrors;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.NodeCount;
-import turtlelab.labctl.cli.open.ThisRun;
+import turtlelab.labctl.cli.open.NodeCountOption;
+import turtlelab.labctl.cli.open.SessionMixin;
 import turtlelab.labctl.install.VagrantProjectWriter;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lab.NewLabFile;
+import turtlelab.labctl.lab.LabFileTemplate;
 
 /** {@code labctl init}. */
 @Command(
@@ -43,8 +43,8 @@ public final class InitCommand implements Callable<Integer> {
     private static final String LATER =
             "%s is written. It takes effect after `labctl down`: the existing lab is unchanged.";
 
-    @Mixin private final ThisRun run = new ThisRun();
-    @Mixin private final NodeCount count = new NodeCount();
+    @Mixin private final SessionMixin run = new SessionMixin();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
 
     @Option(
             names = "--driver",
@@ -56,20 +56,20 @@ public final class InitCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         var session = run.session();
-        int nodes = count.value().orElseGet(() -> LabFile.usual().nodes().size());
+        int nodes = count.value().orElseGet(() -> LabFile.defaults().nodes().size());
         var file = session.folder().resolve(LabFile.NAME);
-        driver.flatMap(it -> Drivers.lacking(it, session.environment()))
+        driver.flatMap(it -> Drivers.unmetRequirement(it, session.environment()))
                 .ifPresent(session.streams().err()::println);
         boolean isVagrant = driver.filter(VagrantDriver.NAME::equals).isPresent();
-        if (isVagrant && !LabFile.isThere(file)) {
+        if (isVagrant && !LabFile.exists(file)) {
             new VagrantProjectWriter(
-                            session.surroundings().programs(), session.streams().err()::println)
+                            session.context().programLocator(), session.streams().err()::println)
                     .write(session.folder());
         }
-        write(file, driver.map(it -> NewLabFile.text(nodes, it)).orElse(NewLabFile.text(nodes)));
-        boolean isRaised = LabFolder.beside(file, session.seat()).isRecorded();
+        write(file, driver.map(it -> LabFileTemplate.text(nodes, it)).orElse(LabFileTemplate.text(nodes)));
+        boolean labExists = LabFolder.beside(file, session.seat()).isRecorded();
         var next = isVagrant ? MACHINES : NOW;
-        run.print((isRaised ? LATER : next).formatted(file));
+        run.print((labExists ? LATER : next).formatted(file));
         return ExitCodes.OK;
     }
 
@@ -77,14 +77,14 @@ public final class InitCommand implements Callable<Integer> {
         try {
             Files.writeString(file, text, CREATE_NEW);
         } catch (FileAlreadyExistsException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.REFUSED,
+            throw new LabException(
+                    LabException.Kind.REFUSED,
                     "there is a %s already; it stays as it is".formatted(file),
                     e);
         } catch (IOException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.CONFIGURATION,
-                    "cannot write %s: %s".formatted(file, Reason.of(e)),
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "cannot write %s: %s".formatted(file, IoErrors.describe(e)),
                     e);
         }
     }

@@ -14,13 +14,13 @@ import picocli.CommandLine.Option;
 import turtlelab.join.base.InParallel;
 import turtlelab.join.base.Json;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.ThisRun;
-import turtlelab.labctl.client.Answer;
+import turtlelab.labctl.cli.open.SessionMixin;
+import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.client.NodeClient;
 import turtlelab.labctl.lab.Seat;
-import turtlelab.labctl.lab.roster.Card;
-import turtlelab.labctl.lab.roster.Roster;
-import turtlelab.labctl.render.Table;
+import turtlelab.labctl.lab.roster.LabDescriptor;
+import turtlelab.labctl.lab.roster.LabRegistry;
+import turtlelab.labctl.render.TerminalTable;
 
 /** {@code labctl labs}. */
 @Command(
@@ -30,42 +30,42 @@ import turtlelab.labctl.render.Table;
                 "Shows the labs of all users. Health is a question mark if nodes are not on their own loopback addresses, or require certificates; run `labctl status` in that lab's folder instead.",
         footer = {"%nExamples:", "  labctl labs", "  labctl labs --json"})
 public final class LabsCommand implements Callable<Integer> {
-    private static final Duration PATIENCE = Duration.ofSeconds(2);
+    private static final Duration TIMEOUT = Duration.ofSeconds(2);
 
-    @Mixin private final ThisRun run = new ThisRun();
+    @Mixin private final SessionMixin run = new SessionMixin();
 
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
     /** A lab, and how many of its nodes serve, if that is known. */
-    private record Row(Roster.Entry lab, Optional<Integer> healthy) {}
+    private record Row(LabRegistry.Entry lab, Optional<Integer> healthy) {}
 
     @Override
     public Integer call() throws InterruptedException {
-        var rows = look(run.session().roster().labs());
+        var rows = probe(run.session().registry().labs());
         if (json) {
             run.print(json(rows));
         } else if (rows.isEmpty()) {
-            run.tell("No lab exists on this machine: `labctl up` creates one.");
+            run.printErr("No lab exists on this machine: `labctl up` creates one.");
         } else {
             table(rows).lines(run.session().terminal().width()).forEach(run::print);
         }
         return ExitCodes.OK;
     }
 
-    private static List<Row> look(List<Roster.Entry> labs) throws InterruptedException {
-        var all = labs.stream().flatMap(it -> it.card().endpoints().stream()).toList();
+    private static List<Row> probe(List<LabRegistry.Entry> labs) throws InterruptedException {
+        var all = labs.stream().flatMap(it -> it.descriptor().endpoints().stream()).toList();
         var own =
                 labs.stream()
-                        .map(Roster.Entry::card)
-                        .filter(Card::livesOnLoopback)
+                        .map(LabRegistry.Entry::descriptor)
+                        .filter(LabDescriptor::livesOnLoopback)
                         .flatMap(it -> it.endpoints().stream())
                         .filter(it -> Collections.frequency(all, it) == 1)
                         .toList();
         var serving = serving(own);
         var rows = new ArrayList<Row>();
         for (var lab : labs) {
-            var urls = lab.card().endpoints();
+            var urls = lab.descriptor().endpoints();
             int healthy = (int) urls.stream().filter(serving::contains).count();
             rows.add(new Row(lab, own.containsAll(urls) ? Optional.of(healthy) : Optional.empty()));
         }
@@ -74,28 +74,28 @@ public final class LabsCommand implements Callable<Integer> {
 
     private static List<String> serving(List<String> urls) throws InterruptedException {
         var http = NodeClient.transport();
-        var answers = InParallel.map(urls, url -> new NodeClient(http, url, PATIENCE).health());
+        var responses = InParallel.map(urls, url -> new NodeClient(http, url, TIMEOUT).health());
         return IntStream.range(0, urls.size())
-                .filter(i -> answers.get(i) instanceof Answer.Given)
+                .filter(i -> responses.get(i) instanceof NodeResult.Success)
                 .mapToObj(urls::get)
                 .toList();
     }
 
-    private static Table table(List<Row> rows) {
+    private static TerminalTable table(List<Row> rows) {
         var table =
-                new Table("SEAT", "USER", "HEALTHY", "ENGINE", "DRIVER", "FIRST NODE", "FOLDER");
+                new TerminalTable("SEAT", "USER", "HEALTHY", "ENGINE", "DRIVER", "FIRST NODE", "FOLDER");
         for (var row : rows) {
-            var card = row.lab().card();
+            var info = row.lab().descriptor();
             table.row(
                     row.lab().seat().map(Seat::toString).orElse("-"),
                     row.lab().user(),
                     row.healthy().map(String::valueOf).orElse("?")
                             + " of "
-                            + card.endpoints().size(),
-                    card.engine(),
-                    card.driver(),
-                    card.endpoints().getFirst().replace("http://", ""),
-                    card.home().toString());
+                            + info.endpoints().size(),
+                    info.engine(),
+                    info.driver(),
+                    info.endpoints().getFirst().replace("http://", ""),
+                    info.home().toString());
         }
         return table;
     }
@@ -103,12 +103,12 @@ public final class LabsCommand implements Callable<Integer> {
     private static String json(List<Row> rows) {
         var labs = JsonNodeFactory.instance.arrayNode();
         for (var row : rows) {
-            var card = row.lab().card();
+            var info = row.lab().descriptor();
             var lab = labs.addObject();
             row.lab().seat().ifPresent(it -> lab.put("seat", it.number()));
-            lab.put("user", row.lab().user()).put("folder", card.home().toString());
-            lab.put("engine", card.engine()).put("driver", card.driver());
-            card.endpoints().forEach(lab.putArray("endpoints")::add);
+            lab.put("user", row.lab().user()).put("folder", info.home().toString());
+            lab.put("engine", info.engine()).put("driver", info.driver());
+            info.endpoints().forEach(lab.putArray("endpoints")::add);
             row.healthy().ifPresent(it -> lab.put("healthy", it));
         }
         return Json.pretty(labs);

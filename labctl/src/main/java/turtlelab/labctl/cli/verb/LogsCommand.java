@@ -14,7 +14,7 @@ import turtlelab.drivers.api.NodeSpec;
 import turtlelab.join.base.InParallel;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Nodes;
+import turtlelab.labctl.cli.open.NodeArguments;
 import turtlelab.labctl.lab.LiveLab;
 
 /** {@code labctl logs}. */
@@ -47,8 +47,8 @@ public final class LogsCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
-        var nodes = Nodes.named(lab, names);
+        var lab = options.existing();
+        var nodes = NodeArguments.named(lab, names);
         if (follow) {
             InParallel.forEach(nodes, node -> follow(lab, node, printer(nodes, node)));
         } else {

@@ -6,9 +6,9 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Nodes;
-import turtlelab.labctl.cli.open.Within;
-import turtlelab.labctl.lab.action.Replace;
+import turtlelab.labctl.cli.open.NodeArguments;
+import turtlelab.labctl.cli.open.TimeoutOption;
+import turtlelab.labctl.lab.action.ReplaceAction;
 
 /** {@code labctl replace}. */
 @Command(
@@ -20,19 +20,19 @@ import turtlelab.labctl.lab.action.Replace;
 public final class ReplaceCommand implements Callable<Integer> {
 
     @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final Within within = new Within();
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Parameters(paramLabel = "NODE", description = "The node to replace, or 'leader'.")
     private String name = "";
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
+        var lab = options.existing();
         var session = options.session();
-        var node = Nodes.named(lab, name);
-        var brokenOff = "`labctl replace %s` continues.".formatted(node.name());
-        try (var progress = session.progress(brokenOff)) {
-            new Replace(lab, progress, within.limit(lab)).run(node);
+        var node = NodeArguments.named(lab, name);
+        var interruptHint = "`labctl replace %s` continues.".formatted(node.name());
+        try (var progress = session.progress(interruptHint)) {
+            new ReplaceAction(lab, progress, timeout.limit(lab)).run(node);
             session.streams().out().println(node.name() + " " + lab.endpoint(node));
         }
         return ExitCodes.OK;

@@ -7,10 +7,10 @@ import picocli.CommandLine.Mixin;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.cli.open.SetOptions;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.Start;
-import turtlelab.labctl.lab.action.Stop;
-import turtlelab.labctl.lab.room.Room;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.lab.action.StopAction;
+import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl restart}. */
 @Command(
@@ -24,7 +24,7 @@ import turtlelab.labctl.render.Progress;
             "  labctl restart turtle1",
             "  labctl restart --set quota-backend-bytes=1G"
         })
-public final class RestartCommand extends NodesVerb {
+public final class RestartCommand extends NodeLifecycleCommand {
 
     @Mixin private final SetOptions set = new SetOptions();
 
@@ -33,12 +33,12 @@ public final class RestartCommand extends NodesVerb {
     }
 
     @Override
-    void act(LiveLab lab, List<NodeSpec> nodes, Progress progress, Duration limit)
+    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException {
-        new Room(lab).checkIdle(nodes); // never stop a node that could not start again
-        set.tune(lab, nodes);
-        SetOptions.remarks(lab.lab(), session().environment()).forEach(progress::note);
-        new Stop(lab, progress, limit).run(nodes);
-        new Start(lab, progress, limit).run(nodes);
+        new LabPreflight(lab).checkIdle(nodes); // never stop a node that could not start again
+        set.apply(lab, nodes);
+        SetOptions.warnings(lab.lab(), session().environment()).forEach(progress::note);
+        new StopAction(lab, progress, limit).run(nodes);
+        new StartAction(lab, progress, limit).run(nodes);
     }
 }

@@ -6,9 +6,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.GoOnAlone;
-import turtlelab.labctl.lab.action.Start;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.action.ForceNewCluster;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl start}. */
 @Command(
@@ -17,25 +17,25 @@ import turtlelab.labctl.render.Progress;
         description =
                 "Refuses while any node of the lab is not provisioned. Running nodes are left alone. On timeout it fails with the reason and the location of the logs.",
         footer = {"%nExamples:", "  labctl start", "  labctl start turtle2 turtle3 --timeout 30"})
-public final class StartCommand extends NodesVerb {
+public final class StartCommand extends NodeLifecycleCommand {
 
     @Option(
             names = "--force-new-cluster",
             description =
                     "After permanent quorum loss: start the one named node as a single-member cluster, with its data. Applies to this start only.")
-    private boolean alone;
+    private boolean forceNewCluster;
 
     public StartCommand() {
         super("Started nodes keep running: `labctl start` continues, `labctl status` shows them.");
     }
 
     @Override
-    void act(LiveLab lab, List<NodeSpec> nodes, Progress progress, Duration limit)
+    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException {
-        if (alone) {
-            new GoOnAlone(lab, progress, limit).run(nodes);
+        if (forceNewCluster) {
+            new ForceNewCluster(lab, progress, limit).run(nodes);
         } else {
-            new Start(lab, progress, limit).run(nodes);
+            new StartAction(lab, progress, limit).run(nodes);
         }
         print("endpoints: " + lab.endpoints());
     }

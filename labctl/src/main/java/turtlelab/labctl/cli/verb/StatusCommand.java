@@ -7,16 +7,16 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.join.motion.Pace;
+import turtlelab.join.motion.ClockSpeed;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.Nodes;
-import turtlelab.labctl.cli.open.Printed;
-import turtlelab.labctl.cli.open.PrintedFaults;
-import turtlelab.labctl.incident.Dossier;
+import turtlelab.labctl.cli.open.NodeArguments;
+import turtlelab.labctl.cli.open.StatusPrinter;
+import turtlelab.labctl.cli.open.FaultPrinter;
+import turtlelab.labctl.incident.IncidentStore;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.Look;
-import turtlelab.labctl.motion.PaceWords;
+import turtlelab.labctl.lab.look.LabStatus;
+import turtlelab.labctl.motion.SlowMotionMessages;
 
 /** {@code labctl status}. */
 @Command(
@@ -31,7 +31,7 @@ import turtlelab.labctl.motion.PaceWords;
         })
 public final class StatusCommand implements Callable<Integer> {
 
-    private static final Duration PAUSE = Duration.ofSeconds(1);
+    private static final Duration REFRESH_INTERVAL = Duration.ofSeconds(1);
     private static final String CLEAR = "\033[H\033[2J";
 
     @Mixin private final LabOptions options = new LabOptions();
@@ -50,37 +50,37 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        var lab = options.raised();
-        var nodes = Nodes.named(lab, names);
+        var lab = options.existing();
+        var nodes = NodeArguments.named(lab, names);
         while (true) {
-            var look = Look.at(lab, nodes);
-            print(lab, look);
+            var status = LabStatus.probe(lab, nodes);
+            print(lab, status);
             if (!watch || options.session().streams().out().checkError()) {
-                return look.allMembersHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
+                return status.allMembersHealthy() ? ExitCodes.OK : ExitCodes.UNHEALTHY;
             }
-            lab.time().pause(PAUSE);
+            lab.time().pause(REFRESH_INTERVAL);
         }
     }
 
-    private void print(LiveLab lab, Look look) {
+    private void print(LiveLab lab, LabStatus status) {
         var out = options.session().streams().out();
         var terminal = options.session().terminal();
         if (json) {
-            out.println(Printed.json(lab, look));
+            out.println(StatusPrinter.json(lab, status));
             return;
         }
         if (watch && terminal.live()) {
             out.print(CLEAR);
         }
-        Printed.table(look, terminal).forEach(out::println);
-        out.print(Printed.settings(lab, look));
-        PrintedFaults.lines(lab).forEach(out::println);
-        var pace = lab.lodge().pace();
-        if (pace != Pace.FULL) {
-            out.println(PaceWords.headline(pace) + " `labctl time normal` ends that.");
+        StatusPrinter.table(status, terminal).forEach(out::println);
+        out.print(StatusPrinter.settings(lab, status));
+        FaultPrinter.lines(lab).forEach(out::println);
+        var clockSpeed = lab.faultDaemon().pace();
+        if (clockSpeed != ClockSpeed.FULL) {
+            out.println(SlowMotionMessages.headline(clockSpeed) + " `labctl time normal` ends that.");
         }
-        if (!new Dossier(lab.folder()).isAtHome()) { // in an incident the learner finds the fix
-            out.print(Printed.room(look));
+        if (!new IncidentStore(lab.folder()).isOpenInThisLab()) { // in an incident the learner finds the fix
+            out.print(StatusPrinter.noSpaceAdvice(status));
         }
         out.flush();
     }

@@ -5,8 +5,8 @@ import java.util.List;
 import picocli.CommandLine.Command;
 import turtlelab.drivers.api.NodeSpec;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.action.Stop;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.action.StopAction;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** {@code labctl stop}. */
 @Command(
@@ -14,15 +14,15 @@ import turtlelab.labctl.render.Progress;
         header = "Stop nodes gracefully (SIGTERM) and wait until they exit.",
         description = "Data and settings stay. Nodes that do not run are left alone.",
         footer = {"%nExamples:", "  labctl stop", "  labctl stop turtle2"})
-public final class StopCommand extends NodesVerb {
+public final class StopCommand extends NodeLifecycleCommand {
 
     public StopCommand() {
         super("`labctl stop` continues, `labctl status` shows the progress.");
     }
 
     @Override
-    void act(LiveLab lab, List<NodeSpec> nodes, Progress progress, Duration limit)
+    void act(LiveLab lab, List<NodeSpec> nodes, ProgressReporter progress, Duration limit)
             throws InterruptedException {
-        new Stop(lab, progress, limit).run(nodes);
+        new StopAction(lab, progress, limit).run(nodes);
     }
 }

@@ -8,23 +8,23 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import turtlelab.drivers.exec.LabFailure;
-import turtlelab.join.tls.Mint;
-import turtlelab.labctl.cert.Bearer;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.tls.CertificateIssuer;
+import turtlelab.labctl.cert.CertSubject;
 import turtlelab.labctl.cli.open.ClientVariables;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.cli.open.LabOptions;
-import turtlelab.labctl.cli.open.NodeCount;
-import turtlelab.labctl.cli.open.Printed;
-import turtlelab.labctl.cli.open.PrintedFaults;
+import turtlelab.labctl.cli.open.NodeCountOption;
+import turtlelab.labctl.cli.open.StatusPrinter;
+import turtlelab.labctl.cli.open.FaultPrinter;
 import turtlelab.labctl.cli.open.SetOptions;
-import turtlelab.labctl.cli.open.Within;
-import turtlelab.labctl.fault.Book;
+import turtlelab.labctl.cli.open.TimeoutOption;
+import turtlelab.labctl.fault.FaultStore;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Relayed;
-import turtlelab.labctl.lab.action.Restore;
-import turtlelab.labctl.lab.action.Up;
-import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.action.RestoreAction;
+import turtlelab.labctl.lab.action.UpAction;
+import turtlelab.labctl.lab.look.LabStatus;
 
 /** {@code labctl up}. */
 @Command(
@@ -41,13 +41,13 @@ import turtlelab.labctl.lab.look.Look;
         })
 public final class UpCommand implements Callable<Integer> {
 
-    private static final String BROKEN_OFF =
+    private static final String INTERRUPT_HINT =
             "Progress is recorded: `labctl up` continues, `labctl down` removes the lab.";
 
     @Mixin private final LabOptions options = new LabOptions();
-    @Mixin private final NodeCount count = new NodeCount();
+    @Mixin private final NodeCountOption count = new NodeCountOption();
     @Mixin private final SetOptions set = new SetOptions();
-    @Mixin private final Within within = new Within();
+    @Mixin private final TimeoutOption timeout = new TimeoutOption();
 
     @Parameters(arity = "0..1", paramLabel = "N", description = "The same as --nodes N.")
     private String nodes = "";
@@ -57,7 +57,7 @@ public final class UpCommand implements Callable<Integer> {
             paramLabel = "TRAFFIC",
             description =
                     "The traffic to route through the lab's relay, which network faults need: ${COMPLETION-CANDIDATES} (default: peers). Takes effect at a node's next start.")
-    private @Nullable Relayed relay;
+    private @Nullable RelayMode relay;
 
     @Option(
             names = "--tls",
@@ -78,32 +78,32 @@ public final class UpCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if (tls) {
-            Mint.getReady();
+            CertificateIssuer.warmUp();
         }
-        var lab = set.toRaise(secured(options.toRaise(count.or(nodes))));
+        var lab = set.toCreate(secured(options.toCreate(count.or(nodes))));
         var session = options.session();
-        try (var progress = session.progress(BROKEN_OFF)) {
-            SetOptions.remarks(lab.lab(), session.environment()).forEach(progress::note);
-            new Book(lab.lodge())
-                    .climate().faults().stream()
+        try (var progress = session.progress(INTERRUPT_HINT)) {
+            SetOptions.warnings(lab.lab(), session.environment()).forEach(progress::note);
+            new FaultStore(lab.faultDaemon())
+                    .effective().faults().stream()
                             .filter(it -> !it.hidden())
                             .forEach(
                                     it ->
                                             progress.note(
-                                                    PrintedFaults.line(it, Book.now())
+                                                    FaultPrinter.line(it, FaultStore.now())
                                                             + ": see `labctl fault heal`"));
             if (from != null) {
-                new Restore(lab, progress).from(session.folder().resolve(from));
+                new RestoreAction(lab, progress).from(session.folder().resolve(from));
             }
-            new Up(lab, progress, within.limit(lab))
-                    .run(Optional.ofNullable(relay).or(lab.lodge()::wanted).orElse(Relayed.PEERS));
+            new UpAction(lab, progress, timeout.limit(lab))
+                    .run(Optional.ofNullable(relay).or(lab.faultDaemon()::relayMode).orElse(RelayMode.PEERS));
         }
-        var look = Look.settled(lab, within.limit(lab));
+        var status = LabStatus.settled(lab, timeout.limit(lab));
         var out = session.streams().out();
         if (json) {
-            out.println(Printed.json(lab, look));
+            out.println(StatusPrinter.json(lab, status));
         } else {
-            out.print(welcome(lab, look));
+            out.print(welcome(lab, status));
         }
         return ExitCodes.OK;
     }
@@ -113,34 +113,34 @@ public final class UpCommand implements Callable<Integer> {
             return lab;
         }
         if (lab.folder().isRecorded()) {
-            throw LabOptions.raisedOtherwise("plain HTTP");
+            throw LabOptions.conflict("plain HTTP");
         }
-        return lab.meant(lab.lab().withTls(true));
+        return lab.withLab(lab.lab().withTls(true));
     }
 
-    private static String firstWords(LiveLab lab) {
+    private static String firstCommand(LiveLab lab) {
         var first = lab.lab().nodes().getFirst();
         if (!lab.lab().tls() && !lab.endpoint(first).equals(lab.urls(first).client())) {
             return "labctl ctl cluster-health"; // etcdctl would dial the advertised URLs
         }
         return lab.lab().tls()
-                ? String.join("\n  ", ClientVariables.exports(lab, Bearer.ROOT))
+                ? String.join("\n  ", ClientVariables.exports(lab, CertSubject.ROOT))
                         + "\n  etcdctl endpoint health"
                 : "ETCDCTL_API=2 etcdctl --endpoints %s cluster-health"
                         .formatted(lab.endpoint(first));
     }
 
-    private static LabFailure leaderless() {
-        return new LabFailure(
-                LabFailure.Kind.UNHEALTHY,
+    private static LabException leaderless() {
+        return new LabException(
+                LabException.Kind.UNHEALTHY,
                 "all nodes are running, but there is no leader: try `labctl status`, `labctl doctor`");
     }
 
-    private static String welcome(LiveLab lab, Look look) {
+    private static String welcome(LiveLab lab, LabStatus status) {
 
-        var members = look.members().stream().map(it -> it.node().name()).toList();
-        var leader = look.leader().orElseThrow(UpCommand::leaderless).node().name();
-        var room = Printed.room(look);
+        var members = status.members().stream().map(it -> it.node().name()).toList();
+        var leader = status.leader().orElseThrow(UpCommand::leaderless).node().name();
+        var noSpace = StatusPrinter.noSpaceAdvice(status);
         return """
         %s: %s %s %s, %s leads.
         endpoints: %s
@@ -153,18 +153,18 @@ public final class UpCommand implements Callable<Integer> {
           labctl down             (removes everything)
         """
                 .formatted(
-                        room.isEmpty() ? "The cluster is healthy" : "The cluster runs",
+                        noSpace.isEmpty() ? "The cluster is healthy" : "The cluster runs",
                         String.join(", ", members),
                         members.size() == 1 ? "runs" : "run",
                         lab.lab().engine(),
                         leader,
                         lab.endpoints(),
-                        Printed.settings(lab, look),
-                        room,
+                        StatusPrinter.settings(lab, status),
+                        noSpace,
                         lab.lab().tls()
                                 ? "All ports require a certificate of this lab: see `labctl certs show`."
                                 : "Plain HTTP, no passwords: an insecure lab, on purpose.",
                         lab.folder().seat().map(it -> "\n  export LAB_SEAT=" + it).orElse(""),
-                        firstWords(lab));
+                        firstCommand(lab));
     }
 }

@@ -12,9 +12,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import turtlelab.classroom.page.ViewServer;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.cli.open.Given;
+import turtlelab.labctl.cli.open.OptionValues;
 import turtlelab.labctl.cli.open.LabOptions;
 
 /** {@code labctl view}. */
@@ -30,10 +30,10 @@ import turtlelab.labctl.cli.open.LabOptions;
             "  labctl view --json --for 1m >events.jsonl"
         })
 public final class ViewCommand implements Callable<Integer> {
-    private static final int USUAL_PORT = 8079;
-    private static final int LAST_PORT = 65_535;
-    private static final Duration UNREAD = Duration.ofHours(1);
-    private static final Duration PAUSE = Duration.ofMillis(200);
+    private static final int DEFAULT_PORT = 8079;
+    private static final int MAX_PORT = 65_535;
+    private static final Duration IDLE_TIMEOUT = Duration.ofHours(1);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
 
     @Mixin private final LabOptions options = new LabOptions();
 
@@ -55,7 +55,7 @@ public final class ViewCommand implements Callable<Integer> {
     @Option(
             names = "--port",
             paramLabel = "N",
-            description = "Default: " + USUAL_PORT + ", or a free port if that is in use.")
+            description = "Default: " + DEFAULT_PORT + ", or a free port if that is in use.")
     private @Nullable Integer port;
 
     @Option(names = "--for", paramLabel = "DURATION", description = "Exit after this long.")
@@ -64,43 +64,43 @@ public final class ViewCommand implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         if ((terminal || json) && (listen != null || port != null || (terminal && json))) {
-            throw Given.wrong("choose one: the page (--listen, --port), --terminal or --json");
+            throw OptionValues.invalid("choose one: the page (--listen, --port), --terminal or --json");
         }
-        var limit = Optional.ofNullable(length).map(it -> Given.duration("--for", it));
-        try (var vigil = new Vigil(options, limit)) {
+        var limit = Optional.ofNullable(length).map(it -> OptionValues.duration("--for", it));
+        try (var view = new ViewSession(options, limit)) {
             if (terminal || json) {
-                vigil.begin();
-                new TerminalView(options.session(), json).show(vigil);
+                view.begin();
+                new TerminalView(options.session(), json).show(view);
             } else {
-                serve(vigil);
+                serve(view);
             }
-            if (vigil.isLabGone()) {
-                tell("The lab is down.");
+            if (view.isLabGone()) {
+                printErr("The lab is down.");
             }
         }
         return ExitCodes.OK;
     }
 
-    private void serve(Vigil vigil) throws InterruptedException {
+    private void serve(ViewSession view) throws InterruptedException {
         var session = options.session();
         var host = host();
-        try (var server = listen(host, vigil);
-                var browser = new Browser(session)) {
+        try (var server = listen(host, view);
+                var browser = new BrowserOpener(session)) {
             session.streams().out().println(server.address());
-            vigil.begin();
+            view.begin();
             if (!host.isLoopbackAddress()) {
-                tell("Anyone with this address can break the lab. Traffic is not encrypted.");
+                printErr("Anyone with this address can break the lab. Traffic is not encrypted.");
             }
             boolean opened = !noOpen && browser.open(server.address());
-            tell(
+            printErr(
                     (opened ? "The page opens in your browser." : "Open this address in a browser.")
                             + " Ctrl-C ends the view; the lab runs on.");
-            while (!vigil.isOver()) {
-                if (server.unread().compareTo(UNREAD) > 0) {
-                    tell("The page has been unused for an hour.");
+            while (!view.isOver()) {
+                if (server.idleTime().compareTo(IDLE_TIMEOUT) > 0) {
+                    printErr("The page has been unused for an hour.");
                     return;
                 }
-                session.surroundings().time().pause(PAUSE);
+                session.context().time().pause(POLL_INTERVAL);
             }
         }
     }
@@ -110,36 +110,36 @@ public final class ViewCommand implements Callable<Integer> {
         try {
             return InetAddress.getByName(name);
         } catch (UnknownHostException _) {
-            throw Given.wrong(
+            throw OptionValues.invalid(
                     "--listen %s: name an address of this machine, and the port by --port"
                             .formatted(name));
         }
     }
 
-    private ViewServer listen(InetAddress host, Vigil vigil) {
+    private ViewServer listen(InetAddress host, ViewSession view) {
         if (port == null) {
             try {
-                return listen(host, USUAL_PORT, vigil);
-            } catch (LabFailure _) { // a second view, most likely
-                return listen(host, 0, vigil);
+                return listen(host, DEFAULT_PORT, view);
+            } catch (LabException _) { // a second view, most likely
+                return listen(host, 0, view);
             }
         }
-        if (port < 0 || port > LAST_PORT) {
-            throw Given.wrong("--port %d: use 1 to %d, or 0 for any".formatted(port, LAST_PORT));
+        if (port < 0 || port > MAX_PORT) {
+            throw OptionValues.invalid("--port %d: use 1 to %d, or 0 for any".formatted(port, MAX_PORT));
         }
-        return listen(host, port, vigil);
+        return listen(host, port, view);
     }
 
-    private static ViewServer listen(InetAddress host, int port, Vigil vigil) {
+    private static ViewServer listen(InetAddress host, int port, ViewSession view) {
         try {
             var where = new InetSocketAddress(host, port);
-            return ViewServer.start(where, vigil.journal(), vigil.hands());
+            return ViewServer.start(where, view.journal(), view.actions());
         } catch (IOException e) {
-            throw new LabFailure(LabFailure.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
+            throw new LabException(LabException.Kind.UNAVAILABLE, String.valueOf(e.getMessage()), e);
         }
     }
 
-    private void tell(String line) {
+    private void printErr(String line) {
         options.session().streams().err().println(line);
     }
 }

@@ -24,7 +24,7 @@ import org.xbill.DNS.Message;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.join.base.Clock;
 
 /**
@@ -32,21 +32,21 @@ import turtlelab.join.base.Clock;
  */
 public final class DnsServer implements AutoCloseable {
     private static final int PLAIN_DATAGRAM = 512;
-    private static final int LARGEST_DATAGRAM = 1_232;
-    private static final int LARGEST_MESSAGE = 65_535;
-    private static final int MOST_CONNECTIONS = 100;
-    private static final int MOST_SLOW_ANSWERS = 1_000;
+    private static final int MAX_DATAGRAM = 1_232;
+    private static final int MAX_MESSAGE = 65_535;
+    private static final int MAX_CONNECTIONS = 100;
+    private static final int MAX_DELAYED_RESPONSES = 1_000;
     private static final int IDLE_MILLIS = 10_000;
     private static final int RECORDS_PER_MESSAGE = 100;
-    private static final Duration LONGEST_STOP = Duration.ofSeconds(5);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final DatagramSocket datagrams;
     private final ServerSocket connections;
-    private final Answers answers;
-    private final Supplier<Misbehaviour> misbehaviour;
+    private final DnsRequestHandler handler;
+    private final Supplier<DnsFaults> faults;
     private final Clock time;
-    private final Semaphore free = new Semaphore(MOST_CONNECTIONS);
-    private final Semaphore slow = new Semaphore(MOST_SLOW_ANSWERS);
+    private final Semaphore connectionPermits = new Semaphore(MAX_CONNECTIONS);
+    private final Semaphore delayPermits = new Semaphore(MAX_DELAYED_RESPONSES);
     private final AtomicLong requests = new AtomicLong();
     private final List<Thread> listeners =
             List.of(
@@ -56,47 +56,47 @@ public final class DnsServer implements AutoCloseable {
     /**
  * Open TCP connections; they are closed with the server.
  */
-    private final Set<Socket> conversations = ConcurrentHashMap.newKeySet();
+    private final Set<Socket> openSockets = ConcurrentHashMap.newKeySet();
 
     private DnsServer(
             DatagramSocket datagrams,
             ServerSocket connections,
-            Answers answers,
-            Supplier<Misbehaviour> misbehaviour,
+            DnsRequestHandler handler,
+            Supplier<DnsFaults> faults,
             Clock time) {
         this.time = time;
         this.datagrams = datagrams;
         this.connections = connections;
-        this.answers = answers;
-        this.misbehaviour = misbehaviour;
+        this.handler = handler;
+        this.faults = faults;
     }
 
     /**
  * Starts a server with fixed faults.
  */
     public static DnsServer open(
-            InetSocketAddress address, Zone zone, Misbehaviour misbehaviour, Clock time) {
-        return open(address, zone, () -> misbehaviour, time);
+            InetSocketAddress address, DnsZone zone, DnsFaults faults, Clock time) {
+        return open(address, zone, () -> faults, time);
     }
 
     /**
  * Binds both ports and starts serving.
- * @throws LabFailure if a port cannot be bound
+ * @throws LabException if a port cannot be bound
  */
     public static DnsServer open(
-            InetSocketAddress address, Zone zone, Supplier<Misbehaviour> misbehaviour, Clock time) {
+            InetSocketAddress address, DnsZone zone, Supplier<DnsFaults> faults, Clock time) {
         try {
             var tcp = new ServerSocket();
             tcp.setReuseAddress(true);
             tcp.bind(address);
             var same = new InetSocketAddress(address.getAddress(), tcp.getLocalPort());
             var udp = udp(same, tcp);
-            var server = new DnsServer(udp, tcp, new Answers(zone), misbehaviour, time);
+            var server = new DnsServer(udp, tcp, new DnsRequestHandler(zone), faults, time);
             server.listeners.forEach(Thread::start);
             return server;
         } catch (IOException e) {
-            throw new LabFailure(
-                    LabFailure.Kind.UNAVAILABLE,
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
                     "cannot listen on %s:%d (%s): choose another address with --listen"
                             .formatted(address.getHostString(), address.getPort(), e.getMessage()),
                     e);
@@ -118,71 +118,71 @@ public final class DnsServer implements AutoCloseable {
     }
 
     private void receive() {
-        var buffer = new byte[LARGEST_MESSAGE];
+        var buffer = new byte[MAX_MESSAGE];
         while (!datagrams.isClosed()) {
             var packet = new DatagramPacket(buffer, buffer.length);
             try {
                 datagrams.receive(packet);
-                answer(packet);
+                respond(packet);
             } catch (IOException _) {
                 // One client failed, or the server is closing.
             }
         }
     }
 
-    private void answer(DatagramPacket packet) throws IOException {
+    private void respond(DatagramPacket packet) throws IOException {
         if (dropped()) {
             return;
         }
         var bytes = Arrays.copyOf(packet.getData(), packet.getLength());
         var request = parse(bytes);
-        var answer = request == null ? unreadable(bytes) : answer(request, packet.getAddress());
-        if (answer == null) {
+        var response = request == null ? formatError(bytes) : respond(request, packet.getAddress());
+        if (response == null) {
             return;
         }
-        var wire = answer.toWire(room(request));
+        var wire = response.toWire(maxPayload(request));
         send(new DatagramPacket(wire, wire.length, packet.getSocketAddress()));
     }
 
-    private void send(DatagramPacket answer) throws IOException {
-        if (misbehaviour.get().slow().isZero()) {
-            datagrams.send(answer);
-        } else if (slow.tryAcquire()) {
-            Thread.ofVirtual().name("dns-slow").start(() -> sendLate(answer));
+    private void send(DatagramPacket response) throws IOException {
+        if (faults.get().latency().isZero()) {
+            datagrams.send(response);
+        } else if (delayPermits.tryAcquire()) {
+            Thread.ofVirtual().name("dns-slow").start(() -> sendDelayed(response));
         }
     }
 
-    private void sendLate(DatagramPacket answer) {
+    private void sendDelayed(DatagramPacket response) {
         try {
-            time.pause(misbehaviour.get().slow());
-            datagrams.send(answer);
+            time.pause(faults.get().latency());
+            datagrams.send(response);
         } catch (IOException _) { // closing, or the client is unreachable
             return;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            slow.release();
+            delayPermits.release();
         }
     }
 
     /**
  * The largest UDP payload that the client accepts.
  */
-    private static int room(@org.jspecify.annotations.Nullable Message request) {
+    private static int maxPayload(@org.jspecify.annotations.Nullable Message request) {
         var edns = request == null ? null : request.getOPT();
         return edns == null
                 ? PLAIN_DATAGRAM
-                : Math.clamp(edns.getPayloadSize(), PLAIN_DATAGRAM, LARGEST_DATAGRAM);
+                : Math.clamp(edns.getPayloadSize(), PLAIN_DATAGRAM, MAX_DATAGRAM);
     }
 
-    private Message answer(Message request, InetAddress client) {
-        var now = misbehaviour.get();
-        return now.told(answers.answer(request, now.age(client.getHostAddress())));
+    private Message respond(Message request, InetAddress client) {
+        var now = faults.get();
+        return now.applyTo(handler.response(request, now.age(client.getHostAddress())));
     }
 
     private boolean dropped() {
         var number = requests.incrementAndGet();
-        int every = misbehaviour.get().dropEvery();
+        int every = faults.get().dropEvery();
         return every > 0 && number % every == 0;
     }
 
@@ -194,13 +194,13 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    private static @org.jspecify.annotations.Nullable Message unreadable(byte[] bytes) {
+    private static @org.jspecify.annotations.Nullable Message formatError(byte[] bytes) {
         try {
             var header = new Header(bytes);
-            var answer = new Message(header.getID());
-            answer.getHeader().setFlag(Flags.QR);
-            answer.getHeader().setRcode(Rcode.FORMERR);
-            return answer;
+            var response = new Message(header.getID());
+            response.getHeader().setFlag(Flags.QR);
+            response.getHeader().setRcode(Rcode.FORMERR);
+            return response;
         } catch (IOException _) {
             return null; // Without a header there is no ID to respond to.
         }
@@ -210,8 +210,8 @@ public final class DnsServer implements AutoCloseable {
         while (!connections.isClosed()) {
             try {
                 var socket = connections.accept();
-                if (free.tryAcquire()) {
-                    Thread.ofVirtual().name("dns-client").start(() -> converse(socket));
+                if (connectionPermits.tryAcquire()) {
+                    Thread.ofVirtual().name("dns-client").start(() -> serve(socket));
                 } else {
                     socket.close();
                 }
@@ -221,8 +221,8 @@ public final class DnsServer implements AutoCloseable {
         }
     }
 
-    private void converse(Socket socket) {
-        conversations.add(socket);
+    private void serve(Socket socket) {
+        openSockets.add(socket);
         try (socket) {
             if (connections.isClosed()) {
                 return; // accepted during close(), which missed it
@@ -236,45 +236,45 @@ public final class DnsServer implements AutoCloseable {
                 if (request == null || dropped()) {
                     return;
                 }
-                time.pause(misbehaviour.get().slow());
-                answer(request, socket.getInetAddress(), out);
+                time.pause(faults.get().latency());
+                respond(request, socket.getInetAddress(), out);
             }
         } catch (IOException _) { // the client disconnected or is idle
             return;
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            conversations.remove(socket);
-            free.release();
+            openSockets.remove(socket);
+            connectionPermits.release();
         }
     }
 
-    private void answer(Message request, InetAddress client, DataOutputStream out)
+    private void respond(Message request, InetAddress client, DataOutputStream out)
             throws IOException {
         var question = request.getQuestion();
-        var answer = answer(request, client);
+        var response = respond(request, client);
         if (question == null
                 || question.getType() != Type.AXFR
-                || answer.getRcode() == Rcode.REFUSED
-                || answer.getRcode() == Rcode.BADVERS) {
-            send(answer, out);
+                || response.getRcode() == Rcode.REFUSED
+                || response.getRcode() == Rcode.BADVERS) {
+            send(response, out);
             return;
         }
-        var records = answers.transfer(misbehaviour.get().age(client.getHostAddress()));
+        var records = handler.transfer(faults.get().age(client.getHostAddress()));
         for (int i = 0; i < records.size(); i += RECORDS_PER_MESSAGE) {
             var part = new Message(request.getHeader().getID());
             part.getHeader().setFlag(Flags.QR);
             part.getHeader().setFlag(Flags.AA);
             part.addRecord(question, Section.QUESTION);
-            Answers.extend(part, request);
+            DnsRequestHandler.addEdns(part, request);
             records.subList(i, Math.min(records.size(), i + RECORDS_PER_MESSAGE))
                     .forEach(record -> part.addRecord(record, Section.ANSWER));
             send(part, out);
         }
     }
 
-    private static void send(Message answer, DataOutputStream out) throws IOException {
-        var wire = answer.toWire(LARGEST_MESSAGE);
+    private static void send(Message response, DataOutputStream out) throws IOException {
+        var wire = response.toWire(MAX_MESSAGE);
         out.writeShort(wire.length);
         out.write(wire);
         out.flush();
@@ -286,18 +286,18 @@ public final class DnsServer implements AutoCloseable {
     @Override
     public void close() {
         datagrams.close();
-        quietly(connections);
-        conversations.forEach(DnsServer::quietly);
+        closeQuietly(connections);
+        openSockets.forEach(DnsServer::closeQuietly);
         try {
             for (var listener : listeners) {
-                listener.join(LONGEST_STOP); // a port stays open while a thread blocks on it
+                listener.join(STOP_TIMEOUT); // a port stays open while a thread blocks on it
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private static void quietly(Closeable port) {
+    private static void closeQuietly(Closeable port) {
         try {
             port.close();
         } catch (IOException _) { // treat it as closed

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
 import java.util.List;
-import turtlelab.labctl.relay.Link;
+import turtlelab.labctl.relay.RelayLink;
 
 /**
  * An injected fault of nodes or of links. Times are wall-clock milliseconds, which all processes share.
@@ -14,35 +14,35 @@ import turtlelab.labctl.relay.Link;
  */
 public record Fault(
         int id,
-        Kind kind,
+        FaultKind kind,
         String words,
         List<String> nodes,
-        List<Link> links,
-        Dose dose,
+        List<RelayLink> links,
+        Intensity dose,
         long since,
         long until,
         @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hidden,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @JsonSetter(nulls = Nulls.AS_EMPTY)
                 String healError) {
 
-    public static final long FOR_EVER = Long.MAX_VALUE;
+    public static final long FOREVER = Long.MAX_VALUE;
 
     /**
  * The strength and timing of a fault.
- * @param amount in the unit of its kind's {@link Measure}
+ * @param amount in the unit of its kind's {@link FaultUnit}
  */
-    public record Dose(double amount, long jitterMillis, long everyMillis) {}
+    public record Intensity(double amount, long jitterMillis, long everyMillis) {}
 
     /**
  * Creates a visible fault.
  */
     public Fault(
             int id,
-            Kind kind,
+            FaultKind kind,
             String words,
             List<String> nodes,
-            List<Link> links,
-            Dose dose,
+            List<RelayLink> links,
+            Intensity dose,
             long since,
             long until) {
         this(id, kind, words, nodes, links, dose, since, until, false, "");
@@ -56,19 +56,19 @@ public record Fault(
     }
 
     /** Whether it is a fault of this node, or of this node's links and no others. */
-    public boolean centresOn(String node) {
+    public boolean targets(String node) {
         return nodes.contains(node)
                 || (!links.isEmpty() && links.stream().allMatch(it -> it.touches(node)));
     }
 
-    public boolean isOverAt(long now) {
+    public boolean isExpiredAt(long now) {
         return now >= until;
     }
 
     /**
  * Returns a copy that is expired regardless of the clock.
  */
-    public Fault over() {
+    public Fault expired() {
         return new Fault(id, kind, words, nodes, links, dose, since, 0, hidden, "");
     }
 
@@ -87,7 +87,7 @@ public record Fault(
  * Whether it has expired and healing has not been attempted.
  */
     public boolean isDueAt(long now) {
-        return isOverAt(now) && !hasHealError();
+        return isExpiredAt(now) && !hasHealError();
     }
 
     /** The same timed fault, with its duration counted from this moment. */
@@ -99,7 +99,7 @@ public record Fault(
     /**
  * The number of whole periods since a periodic fault began.
  */
-    public long beat(long now) {
+    public long phase(long now) {
         return (now - since) / dose.everyMillis();
     }
 
@@ -110,14 +110,14 @@ public record Fault(
     /**
  * The remaining time, in human-readable form.
  */
-    public String left(long now) {
+    public String remaining(long now) {
         if (hasHealError()) {
             return "not healed: " + healError.lines().findFirst().orElseThrow();
         }
-        if (until == FOR_EVER) {
+        if (until == FOREVER) {
             return "until healed";
         }
-        return isOverAt(now)
+        return isExpiredAt(now)
                 ? "being healed"
                 : "for %d s".formatted(Math.ceilDiv(until - now, 1000));
     }

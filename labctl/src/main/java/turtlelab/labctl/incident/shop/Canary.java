@@ -9,42 +9,42 @@ import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
 
 /**
- * The shop's client process, which places two orders a second. Like most clients it uses one node until that fails. It exits when its lifetime is over or the directory of its {@link Perch} is removed.
+ * The shop's client process, which places two orders a second. Like most clients it uses one node until that fails. It exits when its lifetime is over or the directory of its {@link CanaryProcess} is removed.
  */
 public final class Canary {
-    private static final Duration ROUND = Duration.ofMillis(500);
-    private static final Duration GLANCE = Duration.ofMillis(100);
+    private static final Duration ORDER_INTERVAL = Duration.ofMillis(500);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
 
-    private final Ledger ledger;
-    private final Cache cache;
+    private final OrderLog orderLog;
+    private final PriceCache cache;
     private LiveLab lab;
     private String node;
 
-    private Canary(LiveLab lab, Path books, String node) {
+    private Canary(LiveLab lab, Path shopDir, String node) {
         this.lab = lab;
-        this.ledger = new Ledger(books);
-        this.cache = new Cache(books);
+        this.orderLog = new OrderLog(shopDir);
+        this.cache = new PriceCache(shopDir);
         this.node = node;
     }
 
     /**
  * Arguments: the lab directory, the shop directory, the first node, and the lifetime in seconds.
  */
-    public static void main(String[] words) throws InterruptedException {
-        var folder = new LabFolder(Path.of(words[0]));
-        var lab = LiveLab.on(folder.raised().orElseThrow(), folder);
-        var life = Deadline.in(Duration.ofSeconds(Long.parseLong(words[3])), lab.time());
-        var canary = new Canary(lab, Path.of(words[1]), words[2]);
-        var shop = Thread.ofPlatform().daemon().name("orders").start(canary::sing);
-        var perch = new Perch(folder);
-        var _ = life.await(GLANCE, () -> !perch.stands() || !shop.isAlive());
+    public static void main(String[] args) throws InterruptedException {
+        var folder = new LabFolder(Path.of(args[0]));
+        var lab = LiveLab.on(folder.recorded().orElseThrow(), folder);
+        var lifetime = Deadline.in(Duration.ofSeconds(Long.parseLong(args[3])), lab.time());
+        var canary = new Canary(lab, Path.of(args[1]), args[2]);
+        var shop = Thread.ofPlatform().daemon().name("orders").start(canary::runOrders);
+        var process = new CanaryProcess(folder);
+        var _ = lifetime.await(POLL_INTERVAL, () -> !process.directoryExists() || !shop.isAlive());
     }
 
-    private void sing() {
+    private void runOrders() {
         try {
-            new Perch(lab.folder()).announce();
+            new CanaryProcess(lab.folder()).signalReady();
             while (true) {
-                var round = Deadline.in(ROUND, lab.time());
+                var round = Deadline.in(ORDER_INTERVAL, lab.time());
                 order();
                 lab.time().pause(round.left());
             }
@@ -56,12 +56,12 @@ public final class Canary {
     private void order() throws InterruptedException {
         var nodes = lab.lab().nodes();
         int at = Math.max(0, nodes.stream().map(NodeSpec::name).toList().indexOf(node));
-        var store = new Store(lab.client(nodes.get(at)));
-        if (ledger.order(nodes.get(at).name(), store)) {
-            cache.keepUp(store);
+        var store = new ShopStore(lab.client(nodes.get(at)));
+        if (orderLog.placeOrder(nodes.get(at).name(), store)) {
+            cache.refresh(store);
         } else {
             node = nodes.get((at + 1) % nodes.size()).name();
-            lab.folder().raised().filter(it -> !it.equals(lab.lab())).ifPresent(this::follow);
+            lab.folder().recorded().filter(it -> !it.equals(lab.lab())).ifPresent(this::follow);
         }
     }
 

@@ -5,15 +5,15 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
 import turtlelab.drivers.machine.MachineDriver;
 import turtlelab.join.base.InParallel;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.render.ProgressReporter;
 
 /** Copies restored data directories to machines. None is put in place before all have arrived. */
-record DataUploader(MachineDriver machines, List<NodeSpec> nodes, Progress progress) {
+record DataUploader(MachineDriver machines, List<NodeSpec> nodes, ProgressReporter progress) {
 
     private static final Duration PACK_TIMEOUT = Duration.ofHours(1);
 
@@ -26,15 +26,15 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, Progress progr
     /**
      * Uploads the folder of each node's name in {@code staging}.
      *
-     * @throws LabFailure when a machine has data already
+     * @throws LabException when a machine has data already
      */
     void upload(Path staging) throws InterruptedException {
         nodes.forEach(this::checkEmpty);
         InParallel.forEach(nodes, node -> send(node, staging.resolve(node.name())));
         try {
             InParallel.forEach(nodes, node -> machines.shell(node).expect(script(node, COMMIT)));
-        } catch (LabFailure e) {
-            throw new LabFailure(
+        } catch (LabException e) {
+            throw new LabException(
                     e.kind(),
                     "%s%nOnly some nodes may be restored: run `labctl down` and begin again."
                             .formatted(e.getMessage()),
@@ -44,19 +44,19 @@ record DataUploader(MachineDriver machines, List<NodeSpec> nodes, Progress progr
 
     private void checkEmpty(NodeSpec node) {
         if (!machines.shell(node).run(script(node, "test ! -e \"$0/member\"")).succeeded()) {
-            throw Restore.refused(node.name() + " has data: remove the lab with `labctl down`");
+            throw RestoreAction.refused(node.name() + " has data: remove the lab with `labctl down`");
         }
     }
 
     private void send(NodeSpec node, Path data) {
         progress.stage(node.name(), "uploading its data");
         var archive = data.resolve("member.tar");
-        var pack = Command.of("tar", "-C", data.toString(), "-cf", archive.toString(), "member");
+        var pack = ShellCommand.of("tar", "-C", data.toString(), "-cf", archive.toString(), "member");
         new LocalShell(PACK_TIMEOUT).expect(pack.with(Map.of("COPYFILE_DISABLE", "1")));
         machines.shell(node).upload(archive, script(node, UNPACK));
     }
 
-    private Command script(NodeSpec node, String script) {
-        return Command.of("/bin/sh", "-c", script, machines.place(node).data().toString());
+    private ShellCommand script(NodeSpec node, String script) {
+        return ShellCommand.of("/bin/sh", "-c", script, machines.location(node).data().toString());
     }
 }

@@ -10,10 +10,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.drivers.exec.LocalShell;
-import turtlelab.drivers.exec.Output;
+import turtlelab.drivers.exec.ShellOutput;
 import turtlelab.labctl.lab.Engine;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -21,17 +21,17 @@ import turtlelab.labctl.lab.LiveLab;
  * A wrapper around the engine's own tools for checking and restoring a snapshot.
  */
 record SnapshotTool(LiveLab lab, Path file) {
-    private static final Duration LIMIT = Duration.ofHours(1);
+    private static final Duration TIMEOUT = Duration.ofHours(1);
     private static final int BLOCK = 512;
     private static final int CHECKSUM = 32;
 
     /**
  * Verifies the whole file and returns the warnings. Uses turtled for etcd too, whose tools panic or hang on some corruption.
- * @throws LabFailure with the reason, if the file is rejected
+ * @throws LabException with the reason, if the file is rejected
  */
     List<String> check() {
         var isEtcd = lab.lab().engine() == Engine.ETCD;
-        var turtled = isEtcd ? lab.programs().ownDaemon() : Optional.of(program());
+        var turtled = isEtcd ? lab.programs().findTurtled() : Optional.of(program());
         var warnings = turtled.map(it -> expect(run(it, "status", List.of()))).orElse("");
         if (isEtcd && !run(program(), "status", List.of()).succeeded()) {
             throw failure(
@@ -77,25 +77,25 @@ record SnapshotTool(LiveLab lab, Path file) {
                                                 .formatted(etcd)));
     }
 
-    private Output run(Path program, String verb, List<String> flags) {
-        var words = new ArrayList<>(List.of(program.toString(), "snapshot", verb, file.toString()));
-        words.addAll(flags);
+    private ShellOutput run(Path program, String subcommand, List<String> flags) {
+        var args = new ArrayList<>(List.of(program.toString(), "snapshot", subcommand, file.toString()));
+        args.addAll(flags);
         var environment = Map.of("ETCDCTL_API", "3", "TURTLED_HEAP", lab.lab().heap());
-        return new LocalShell(LIMIT).run(Command.of(words).with(environment));
+        return new LocalShell(TIMEOUT).run(ShellCommand.of(args).with(environment));
     }
 
     /**
  * Requires success and returns stderr.
  */
-    private static String expect(Output output) {
+    private static String expect(ShellOutput output) {
         if (!output.succeeded()) {
-            var said = output.err().isBlank() ? output.out() : output.err();
-            throw failure(said.strip().replaceFirst("^Error: ", ""));
+            var message = output.err().isBlank() ? output.out() : output.err();
+            throw failure(message.strip().replaceFirst("^Error: ", ""));
         }
         return output.err();
     }
 
-    private static LabFailure failure(String why) {
-        return new LabFailure(LabFailure.Kind.CONFIGURATION, "--from: " + why);
+    private static LabException failure(String why) {
+        return new LabException(LabException.Kind.CONFIGURATION, "--from: " + why);
     }
 }

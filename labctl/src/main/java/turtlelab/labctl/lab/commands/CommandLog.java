@@ -19,7 +19,7 @@ import turtlelab.labctl.lab.LabFolder;
  * A log of the commands that labctl and its etcdctl ran against a lab. Each reader has its own file in {@code .lab-commands}, beside the lab's directory, so that {@code down} is logged too. Nothing is logged unless that directory exists.
  */
 public final class CommandLog {
-    private static final long MOST_BYTES = 4 << 20;
+    private static final long MAX_BYTES = 4 << 20;
 
     private final Path file;
 
@@ -38,18 +38,18 @@ public final class CommandLog {
     /**
  * Whether any reader is registered; costs one file check.
  */
-    public static boolean isWanted(LabFolder folder) {
+    public static boolean hasReaders(LabFolder folder) {
         return Files.isDirectory(folderOf(folder));
     }
 
     /**
  * Appends the entry for all readers; a file that is full or was just removed gets nothing.
  */
-    public static void note(LabFolder folder, Entry entry) {
+    public static void append(LabFolder folder, Entry entry) {
         try (var readers = Files.list(folderOf(folder))) {
             var line = Json.MAPPER.writeValueAsString(entry) + "\n";
             for (var reader : readers.toList()) {
-                if (Files.size(reader) < MOST_BYTES) {
+                if (Files.size(reader) < MAX_BYTES) {
                     Files.writeString(reader, line, UTF_8, StandardOpenOption.APPEND);
                 }
             }
@@ -61,7 +61,7 @@ public final class CommandLog {
     /**
  * Starts an empty log.
  */
-    public void switchOn() {
+    public void enable() {
         try {
             Files.createDirectories(file.resolveSibling(""));
             Files.write(file, new byte[0]);
@@ -70,7 +70,7 @@ public final class CommandLog {
         }
     }
 
-    public boolean isOn() {
+    public boolean isEnabled() {
         return Files.exists(file);
     }
 
@@ -90,7 +90,7 @@ public final class CommandLog {
     /**
  * Deletes the log; the last reader also removes the directory.
  */
-    public void switchOff() {
+    public void disable() {
         try {
             Files.deleteIfExists(file);
             Files.deleteIfExists(file.resolveSibling(""));

@@ -4,9 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.machine.MachineDriver;
-import turtlelab.drivers.machine.Unit;
+import turtlelab.drivers.machine.SystemdUnit;
 import turtlelab.labctl.lab.LiveLab;
 import turtlelab.labctl.lab.NodeConf;
 
@@ -20,9 +20,9 @@ public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
     /**
  * The settings of the probed nodes.
  */
-    public static EffectiveSettings of(LiveLab lab, Look look) {
+    public static EffectiveSettings of(LiveLab lab, LabStatus status) {
         var byNode = new LinkedHashMap<String, Map<String, String>>();
-        for (var report : look.reports()) {
+        for (var report : status.reports()) {
             flags(lab, report).ifPresent(it -> byNode.put(report.node().name(), it));
         }
         return new EffectiveSettings(byNode);
@@ -34,13 +34,13 @@ public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
         if (!(lab.driver() instanceof MachineDriver machines)) {
             return Optional.of(settings.of(node.name()).written());
         }
-        if (report.health() == Health.UNREACHABLE && report.process().isEmpty()) {
+        if (report.health() == NodeHealth.UNREACHABLE && report.process().isEmpty()) {
             return Optional.empty();
         }
         try {
-            var conf = NodeConf.parse(Unit.effectiveSettings(machines.shell(node)));
+            var conf = NodeConf.parse(SystemdUnit.effectiveSettings(machines.shell(node)));
             return Optional.of(settings.flagsIn(conf.settings(), node.name()));
-        } catch (MachineLost _) {
+        } catch (MachineLostException _) {
             return Optional.empty();
         }
     }
@@ -48,19 +48,19 @@ public record EffectiveSettings(Map<String, Map<String, String>> byNode) {
     /** As {@code --set} takes them: once where all nodes agree, else with the node's name. */
     @Override
     public String toString() {
-        var words = new LinkedHashSet<String>();
+        var assignments = new LinkedHashSet<String>();
         for (var node : byNode.entrySet()) {
             for (var flag : node.getValue().entrySet()) {
                 boolean isCommon =
                         byNode.values().stream()
                                 .allMatch(it -> flag.getValue().equals(it.get(flag.getKey())));
-                words.add(
+                assignments.add(
                         (isCommon ? "" : node.getKey() + ":")
                                 + flag.getKey()
                                 + "="
                                 + flag.getValue());
             }
         }
-        return String.join(" ", words);
+        return String.join(" ", assignments);
     }
 }

@@ -1,10 +1,10 @@
 package turtlelab.labctl.lab.look;
 
 import java.util.Optional;
-import turtlelab.drivers.api.MachineLost;
+import turtlelab.drivers.api.MachineLostException;
 import turtlelab.drivers.api.NodeProcess;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.labctl.client.Answer;
+import turtlelab.labctl.client.NodeResult;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -14,7 +14,7 @@ import turtlelab.labctl.lab.LiveLab;
  */
 public record NodeReport(
         NodeSpec node,
-        Health health,
+        NodeHealth health,
         String reason,
         Optional<NodeProcess> process,
         Optional<NodeStatus> status) {
@@ -29,26 +29,26 @@ public record NodeReport(
  */
     public static NodeReport of(LiveLab lab, NodeSpec node) {
         try {
-            return look(lab, node);
-        } catch (MachineLost e) {
-            return without(node, Health.UNREACHABLE, String.valueOf(e.getMessage()));
+            return probe(lab, node);
+        } catch (MachineLostException e) {
+            return without(node, NodeHealth.UNREACHABLE, String.valueOf(e.getMessage()));
         }
     }
 
     /**
  * Queries only the node's health; if it does not respond, checks whether it runs.
  */
-    static NodeReport ofWord(LiveLab lab, NodeSpec node) {
-        return switch (lab.client(node).complaintButOfSpace()) {
-            case Answer.Given<String>(var words) ->
-                    words.contains(CORRUPT)
-                            ? without(node, Health.CORRUPT, corruption(node))
+    static NodeReport ofHealth(LiveLab lab, NodeSpec node) {
+        return switch (lab.client(node).healthErrorIgnoringSpace()) {
+            case NodeResult.Success<String>(var error) ->
+                    error.contains(CORRUPT)
+                            ? without(node, NodeHealth.CORRUPT, corruption(node))
                             : without(
                                     node,
-                                    words.isEmpty() ? Health.HEALTHY : Health.UNHEALTHY,
-                                    words);
-            case Answer.Missing<String>(var why) ->
-                    without(node, Health.UNREACHABLE, why).withDaemon(lab);
+                                    error.isEmpty() ? NodeHealth.HEALTHY : NodeHealth.UNHEALTHY,
+                                    error);
+            case NodeResult.Failure<String>(var why) ->
+                    without(node, NodeHealth.UNREACHABLE, why).withDaemon(lab);
         };
     }
 
@@ -60,17 +60,17 @@ public record NodeReport(
             var process = lab.process(node);
             return notRunning(lab, node, process)
                     .orElseGet(() -> new NodeReport(node, health, reason, process, status));
-        } catch (MachineLost e) {
-            return without(node, Health.UNREACHABLE, String.valueOf(e.getMessage()));
+        } catch (MachineLostException e) {
+            return without(node, NodeHealth.UNREACHABLE, String.valueOf(e.getMessage()));
         }
     }
 
     /**
  * Reclassifies an unhealthy node that is not a member of the cluster.
  */
-    NodeReport amongst(Membership known) {
+    NodeReport withMembership(LabMembership known) {
         return switch (health) {
-            case STOPPED, UNREACHABLE, UNHEALTHY -> known.has(node) ? this : outside(known);
+            case STOPPED, UNREACHABLE, UNHEALTHY -> known.has(node) ? this : asNonMember(known);
             default -> this;
         };
     }
@@ -78,17 +78,17 @@ public record NodeReport(
     /**
  * A node of another cluster was never removed: the lab is split, which counts as unhealthy.
  */
-    private NodeReport outside(Membership known) {
-        return process.flatMap(_ -> known.estrangement(node))
-                .map(why -> with(Health.UNHEALTHY, why))
-                .orElseGet(() -> with(Health.REMOVED, Membership.complaint(node)));
+    private NodeReport asNonMember(LabMembership known) {
+        return process.flatMap(_ -> known.clusterMismatch(node))
+                .map(why -> with(NodeHealth.UNHEALTHY, why))
+                .orElseGet(() -> with(NodeHealth.REMOVED, LabMembership.nonMemberError(node)));
     }
 
-    private NodeReport with(Health other, String why) {
+    private NodeReport with(NodeHealth other, String why) {
         return new NodeReport(node, other, why, process, status);
     }
 
-    private static NodeReport look(LiveLab lab, NodeSpec node) {
+    private static NodeReport probe(LiveLab lab, NodeSpec node) {
         var process = lab.process(node);
         return notRunning(lab, node, process).orElseGet(() -> running(lab, node, process));
     }
@@ -98,15 +98,15 @@ public record NodeReport(
         if (process.isEmpty()) {
             return Optional.of(
                     lab.isProvisioned(node)
-                            ? without(node, Health.STOPPED, "it is not running")
-                            : without(node, Health.UNPROVISIONED, "it is not provisioned"));
+                            ? without(node, NodeHealth.STOPPED, "it is not running")
+                            : without(node, NodeHealth.UNPROVISIONED, "it is not provisioned"));
         }
         return process.filter(NodeProcess::paused)
                 .map(
                         _ ->
                                 new NodeReport(
                                         node,
-                                        Health.PAUSED,
+                                        NodeHealth.PAUSED,
                                         "it is paused",
                                         process,
                                         Optional.empty()));
@@ -114,39 +114,39 @@ public record NodeReport(
 
     private static NodeReport running(LiveLab lab, NodeSpec node, Optional<NodeProcess> process) {
         return switch (lab.client(node).status()) {
-            case Answer.Given<NodeStatus>(var status) -> serving(lab, node, process, status);
-            case Answer.Missing<NodeStatus>(var why) ->
+            case NodeResult.Success<NodeStatus>(var status) -> serving(lab, node, process, status);
+            case NodeResult.Failure<NodeStatus>(var why) ->
                     lab.client(node)
-                                    .complaint()
-                                    .found()
+                                    .healthError()
+                                    .toOptional()
                                     .filter(it -> it.contains(CORRUPT))
                                     .isPresent()
                             ? corrupt(node, process, Optional.empty())
                             : new NodeReport(
-                                    node, Health.UNREACHABLE, why, process, Optional.empty());
+                                    node, NodeHealth.UNREACHABLE, why, process, Optional.empty());
         };
     }
 
     private static NodeReport corrupt(
             NodeSpec node, Optional<NodeProcess> process, Optional<NodeStatus> status) {
-        return new NodeReport(node, Health.CORRUPT, corruption(node), process, status);
+        return new NodeReport(node, NodeHealth.CORRUPT, corruption(node), process, status);
     }
 
     private static NodeReport serving(
             LiveLab lab, NodeSpec node, Optional<NodeProcess> process, NodeStatus status) {
         var known = Optional.of(status);
         if (!status.knowsALeader()) {
-            return new NodeReport(node, Health.UNHEALTHY, "it knows no leader", process, known);
+            return new NodeReport(node, NodeHealth.UNHEALTHY, "it knows no leader", process, known);
         }
         if (status.isCorrupt()) {
             return corrupt(node, process, known);
         }
         return switch (lab.client(node).health()) {
-            case Answer.Given<Boolean> _ ->
-                    new NodeReport(node, Health.HEALTHY, "", process, known);
-            case Answer.Missing<Boolean>(var why) -> {
+            case NodeResult.Success<Boolean> _ ->
+                    new NodeReport(node, NodeHealth.HEALTHY, "", process, known);
+            case NodeResult.Failure<Boolean>(var why) -> {
                 var reason = status.isFull() ? "the database is full" : why;
-                yield new NodeReport(node, Health.UNHEALTHY, reason, process, known);
+                yield new NodeReport(node, NodeHealth.UNHEALTHY, reason, process, known);
             }
         };
     }
@@ -156,29 +156,29 @@ public record NodeReport(
                 .formatted(node.name());
     }
 
-    private static NodeReport without(NodeSpec node, Health health, String reason) {
+    private static NodeReport without(NodeSpec node, NodeHealth health, String reason) {
         return new NodeReport(node, health, reason, Optional.empty(), Optional.empty());
     }
 
     /**
  * Whether neither starting nor waiting fixes it, so the user must see the reason.
  */
-    public boolean needsAHand() {
-        return health == Health.CORRUPT
-                || health == Health.REMOVED
-                || (health == Health.UNREACHABLE && process.isEmpty()) // its machine is down
-                || reason.startsWith(Membership.ESTRANGED)
+    public boolean needsIntervention() {
+        return health == NodeHealth.CORRUPT
+                || health == NodeHealth.REMOVED
+                || (health == NodeHealth.UNREACHABLE && process.isEmpty()) // its machine is down
+                || reason.startsWith(LabMembership.OTHER_CLUSTER)
                 || reason.matches(".*(x509|tls): .*");
     }
 
     public boolean isHealthy() {
-        return health == Health.HEALTHY;
+        return health == NodeHealth.HEALTHY;
     }
 
     /**
  * Whether it participates in consensus, healthy or not.
  */
-    public boolean takesPart() {
+    public boolean isActive() {
         return status.filter(NodeStatus::knowsALeader).isPresent();
     }
 

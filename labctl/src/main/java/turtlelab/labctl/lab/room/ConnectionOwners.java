@@ -38,10 +38,10 @@ public final class ConnectionOwners {
 
     /** The pid of the process that has connected from one address to the other. */
     public Optional<Long> find(InetSocketAddress from, InetSocketAddress to) {
-        if (!Sockets.areListed()) {
+        if (!ProcSockets.areListed()) {
             return Lsof.pids(from, "ESTABLISHED").stream().filter(pids.get()::contains).findFirst();
         }
-        var connection = Sockets.written(from) + Sockets.written(to);
+        var connection = ProcSockets.encode(from) + ProcSockets.encode(to);
         var scan = latest;
         var owner =
                 clock.since(scan.nanos()).compareTo(MAX_AGE) < 0
@@ -65,10 +65,10 @@ public final class ConnectionOwners {
     private Map<String, Long> readOwners() {
         var byFile = new HashMap<String, Long>();
         for (var pid : pids.get()) {
-            Sockets.filesOf(pid).forEach(file -> byFile.put(file, pid));
+            ProcSockets.filesOf(pid).forEach(file -> byFile.put(file, pid));
         }
         var owners = new HashMap<String, Long>();
-        for (var row : Sockets.rows().toList()) {
+        for (var row : ProcSockets.rows().toList()) {
             var pid = byFile.get(row.file());
             if (pid != null) {
                 owners.put(ipv4(row.local()) + ipv4(row.remote()), pid);

@@ -3,8 +3,8 @@ package turtlelab.labctl.lab.room;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.List;
-import turtlelab.drivers.exec.Command;
-import turtlelab.drivers.exec.CommandFailed;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.CommandFailedException;
 import turtlelab.drivers.exec.LocalShell;
 
 /**
@@ -12,7 +12,7 @@ import turtlelab.drivers.exec.LocalShell;
  */
 final class Lsof {
 
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     private Lsof() {}
 
@@ -20,14 +20,14 @@ final class Lsof {
     static List<Long> pids(InetSocketAddress address, String state) {
         var where = "-iTCP@%s:%d".formatted(address.getHostString(), address.getPort());
         try {
-            return new LocalShell(LIMIT)
-                    .run(Command.of("lsof", "-nP", "-t", "-sTCP:" + state, where))
+            return new LocalShell(TIMEOUT)
+                    .run(ShellCommand.of("lsof", "-nP", "-t", "-sTCP:" + state, where))
                     .out()
                     .lines()
                     .filter(line -> line.matches("[0-9]{1,18}"))
                     .map(Long::valueOf)
                     .toList();
-        } catch (CommandFailed _) { // lsof is not installed
+        } catch (CommandFailedException _) { // lsof is not installed
             return List.of();
         }
     }

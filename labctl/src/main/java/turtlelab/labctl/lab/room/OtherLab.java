@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import turtlelab.drivers.exec.Command;
+import turtlelab.drivers.exec.ShellCommand;
 import turtlelab.drivers.local.PidFile;
 import turtlelab.labctl.lab.LabFile;
 import turtlelab.labctl.lab.LabFolder;
@@ -20,7 +20,7 @@ record OtherLab(Path folder, Optional<Seat> seat) {
     /**
  * The lab that this process is a node of, found by its working directory.
  */
-    static Optional<OtherLab> with(long pid) {
+    static Optional<OtherLab> ofProcess(long pid) {
         try {
             var home = Files.readSymbolicLink(Path.of("/proc/" + pid + "/cwd"));
             var state = home.resolveSibling("");
@@ -40,9 +40,9 @@ record OtherLab(Path folder, Optional<Seat> seat) {
     }
 
     /** The command that stops it, to be typed as it is. */
-    String cure() {
+    String stopCommand() {
         var file = folder.resolve(LabFile.NAME).toString();
-        var stop = Command.of("labctl", "stop", "--lab", file).shown();
+        var stop = ShellCommand.of("labctl", "stop", "--lab", file).commandLine();
         return "`%s%s`".formatted(stop, seat.map(it -> " --seat " + it).orElse(""));
     }
 }

@@ -6,37 +6,37 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.LabEvent;
 import turtlelab.join.base.Clock;
-import turtlelab.labctl.client.KeyChanges;
+import turtlelab.labctl.client.AllKeysWatch;
 import turtlelab.labctl.client.NodeClient;
 
 /**
  * A watch on all keys at a healthy node. When keys change faster than a user can read, it cancels the watch and only counts, so that the view adds no work to a loaded cluster.
  */
 final class KeyWatcher implements AutoCloseable {
-    static final int BACK = 10;
-    static final int MOST_A_SECOND = 50;
-    static final int SHOWN = 80;
+    static final int REPLAY_REVISIONS = 10;
+    static final int MAX_PER_SECOND = 50;
+    static final int MAX_SHOWN_CHARS = 80;
 
     /**
  * Each this many characters of a value count as one more change against the rate limit.
  */
-    private static final int LARGE = 20_000;
+    private static final int CHARS_PER_CHANGE = 20_000;
 
     private static final Duration SECOND = Duration.ofSeconds(1);
-    private static final Duration REST = Duration.ofSeconds(3);
+    private static final Duration BACKOFF = Duration.ofSeconds(3);
 
     private final Clock time;
-    private final Consumer<Event> listener;
-    private final Rounds rounds;
+    private final Consumer<LabEvent> listener;
+    private final PollerGroup pollers;
     private Optional<String> watched = Optional.empty();
-    private volatile long told;
+    private volatile long lastRevision;
 
-    KeyWatcher(Clock time, Consumer<Event> listener) {
+    KeyWatcher(Clock time, Consumer<LabEvent> listener) {
         this.time = time;
         this.listener = listener;
-        rounds = new Rounds(time);
+        pollers = new PollerGroup(time);
     }
 
     /**
@@ -53,76 +53,76 @@ final class KeyWatcher implements AutoCloseable {
         boolean afterAGap = watched.isEmpty();
         close();
         if (afterAGap) { // the cluster may have been restored to a lower revision
-            told = Math.min(told, revision.get().orElse(told));
+            lastRevision = Math.min(lastRevision, revision.get().orElse(lastRevision));
         }
         watched = Optional.of(name);
-        rounds.add("keys", () -> revision.get().isEmpty() ? SECOND : follow(node, revision));
+        pollers.add("keys", () -> revision.get().isEmpty() ? SECOND : follow(node, revision));
     }
 
     private Duration follow(NodeClient node, Supplier<Optional<Long>> revision)
             throws InterruptedException {
-        long now = revision.get().orElse(told);
-        boolean floods = told > 0 && now - told > MOST_A_SECOND * REST.toSeconds();
+        long now = revision.get().orElse(lastRevision);
+        boolean tooFast = lastRevision > 0 && now - lastRevision > MAX_PER_SECOND * BACKOFF.toSeconds();
         skipTo(now);
-        if (floods) { // a watch would get thousands before it could be closed
-            return REST;
+        if (tooFast) { // a watch would get thousands before it could be closed
+            return BACKOFF;
         }
-        try (var changes = new KeyChanges(node, told + 1)) {
-            long allowance = MOST_A_SECOND;
+        try (var changes = new AllKeysWatch(node, lastRevision + 1)) {
+            long allowance = MAX_PER_SECOND;
             for (long since = time.nanos(); allowance > 0; ) {
                 var next = changes.next();
                 if (time.since(since).compareTo(SECOND) > 0) {
                     since = time.nanos();
-                    allowance = MOST_A_SECOND;
+                    allowance = MAX_PER_SECOND;
                 }
-                allowance -= tell(next, (int) allowance);
+                allowance -= publish(next, (int) allowance);
             }
-            return REST;
-        } catch (KeyChanges.Ended e) {
-            return e.compacted() > told + 1 ? gone(e.compacted()) : REST;
+            return BACKOFF;
+        } catch (AllKeysWatch.CanceledException e) {
+            return e.compacted() > lastRevision + 1 ? onCompacted(e.compacted()) : BACKOFF;
         } catch (IOException _) { // the view already shows the node's state
             return SECOND;
         }
     }
 
     private void skipTo(long revision) {
-        long from = Math.max(0, revision - BACK);
-        if (told > 0 && from > told) {
-            listener.accept(new Event.Unlisted(from - told));
+        long from = Math.max(0, revision - REPLAY_REVISIONS);
+        if (lastRevision > 0 && from > lastRevision) {
+            listener.accept(new LabEvent.Unlisted(from - lastRevision));
         }
-        told = Math.max(told, from);
+        lastRevision = Math.max(lastRevision, from);
     }
 
-    private Duration gone(long compacted) {
+    private Duration onCompacted(long compacted) {
         var text = "history before revision %d is compacted".formatted(compacted);
-        listener.accept(new Event.Moment(Event.Topic.NOTE, Optional.empty(), text));
-        told = compacted - 1;
+        listener.accept(new LabEvent.Moment(LabEvent.Topic.NOTE, Optional.empty(), text));
+        lastRevision = compacted - 1;
         return Duration.ZERO;
     }
 
     /**
  * Publishes the changes, and returns their cost against the rate limit.
  */
-    private long tell(List<KeyChanges.Change> changes, int most) {
-        changes.stream().limit(most).map(KeyWatcher::key).forEach(listener);
-        if (changes.size() > most) {
-            listener.accept(new Event.Unlisted(changes.size() - most));
+    private long publish(List<AllKeysWatch.Change> changes, int limit) {
+        changes.stream().limit(limit).map(KeyWatcher::key).forEach(listener);
+        if (changes.size() > limit) {
+            listener.accept(new LabEvent.Unlisted(changes.size() - limit));
         }
         if (!changes.isEmpty()) {
-            told = changes.getLast().revision();
+            lastRevision = changes.getLast().revision();
         }
-        return changes.stream().mapToLong(it -> 1 + it.value().orElse("").length() / LARGE).sum();
+        return changes.stream().mapToLong(it -> 1 + it.value().orElse("").length() / CHARS_PER_CHANGE).sum();
     }
 
-    private static Event.Key key(KeyChanges.Change change) {
-        var value = change.value().map(KeyWatcher::beginning);
-        return new Event.Key(change.revision(), beginning(change.key()), value, change.leased());
+    private static LabEvent.Key key(AllKeysWatch.Change change) {
+        var value = change.value().map(KeyWatcher::abbreviate);
+        return new LabEvent.Key(change.revision(), abbreviate(change.key()), value, change.leased());
     }
 
-    private static String beginning(String text) {
-        return text.codePointCount(0, text.length()) <= SHOWN
+    private static String abbreviate(String text) {
+        return text.codePointCount(0, text.length()) <= MAX_SHOWN_CHARS
                 ? text
-                : text.substring(0, text.offsetByCodePoints(0, SHOWN)) + "…";
+                : text.substring(0, text.offsetByCodePoints(0, MAX_SHOWN_CHARS)) + "…";
     }
 
     /**
@@ -130,7 +130,7 @@ final class KeyWatcher implements AutoCloseable {
  */
     @Override
     public void close() {
-        rounds.close();
+        pollers.close();
         watched = Optional.empty();
     }
 }

@@ -7,45 +7,45 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import turtlelab.classroom.event.Event;
-import turtlelab.classroom.journal.Journal;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.classroom.journal.EventJournal;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.join.cluster.Member;
-import turtlelab.labctl.fault.Faults;
+import turtlelab.join.cluster.RemoteMember;
+import turtlelab.labctl.fault.FaultInjector;
 import turtlelab.labctl.fault.kind.Fault;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.look.Membership;
-import turtlelab.labctl.motion.Motion;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.lab.look.LabMembership;
+import turtlelab.labctl.motion.RaftEventSources;
+import turtlelab.labctl.render.ProgressReporter;
 
 /**
  * The set of pollers for one lab, from its creation until it is destroyed.
  */
 final class LabWatcher implements AutoCloseable {
-    private static final Duration OFTEN = Duration.ofMillis(150);
-    private static final Duration MEMBERS = Duration.ofMillis(400);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(150);
+    private static final Duration MEMBERS_INTERVAL = Duration.ofMillis(400);
 
-    private final Journal journal;
+    private final EventJournal journal;
 
     private final Map<String, NodeWatcher> nodes = new ConcurrentHashMap<>();
     private final Map<Long, String> names = new ConcurrentHashMap<>();
-    private final Rounds always;
-    private final Rounds forReaders;
+    private final PollerGroup always;
+    private final PollerGroup forReaders;
     private final KeyWatcher keys;
     private volatile LiveLab lab;
     private boolean isRead;
-    private Optional<Long> membersAskedAt = Optional.empty();
+    private Optional<Long> membersPolledAt = Optional.empty();
 
-    LabWatcher(LiveLab lab, Journal journal) {
+    LabWatcher(LiveLab lab, EventJournal journal) {
 
         this.lab = lab;
         this.journal = journal;
-        keys = new KeyWatcher(lab.time(), journal::tell);
-        forReaders = new Rounds(lab.time());
-        always = new Rounds(lab.time());
-        tellLab(lab); // before any poller publishes
+        keys = new KeyWatcher(lab.time(), journal::publish);
+        forReaders = new PollerGroup(lab.time());
+        always = new PollerGroup(lab.time());
+        publishLab(lab); // before any poller publishes
         always.add("faults", this::readFaults);
-        always.add("members", this::askMembersIfDue);
+        always.add("members", this::pollMembersIfDue);
     }
 
     /**
@@ -53,22 +53,22 @@ final class LabWatcher implements AutoCloseable {
  */
     void follow(LiveLab now) {
         lab = now;
-        var there = namesIn(now);
+        var current = namesIn(now);
         for (var name : List.copyOf(nodes.keySet())) {
-            if (!there.contains(name)) {
+            if (!current.contains(name)) {
                 Objects.requireNonNull(nodes.remove(name)).close();
             }
         }
-        tellLab(now);
+        publishLab(now);
         for (var node : now.lab().nodes()) {
             nodes.computeIfAbsent(
-                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, journal::tell));
+                    node.name(), _ -> new NodeWatcher(() -> lab, node, names, journal::publish));
         }
         serveReaders();
     }
 
-    private void tellLab(LiveLab now) {
-        journal.tell(new Event.Lab(now.lab().engine().word(), now.lab().driver(), namesIn(now)));
+    private void publishLab(LiveLab now) {
+        journal.publish(new LabEvent.Lab(now.lab().engine().id(), now.lab().driver(), namesIn(now)));
     }
 
     private static List<String> namesIn(LiveLab lab) {
@@ -77,15 +77,15 @@ final class LabWatcher implements AutoCloseable {
 
     private void serveReaders() {
         boolean wasRead = isRead;
-        isRead = journal.isRead();
+        isRead = journal.hasReaders();
         if (!isRead) {
             forReaders.close();
             keys.close();
             return;
         }
         if (!wasRead) {
-            Motion.sources(() -> lab, this::failing)
-                    .forEach(source -> forReaders.add(source, this::seen));
+            RaftEventSources.sources(() -> lab, this::onFailedRpcs)
+                    .forEach(source -> forReaders.add(source, this::onEvent));
         }
         if (keys.watched().flatMap(this::revision).isEmpty()) {
             lab.lab().nodes().stream()
@@ -98,67 +98,67 @@ final class LabWatcher implements AutoCloseable {
     }
 
     private Optional<Long> revision(String name) {
-        return vitals(name).flatMap(Vitals::revision);
+        return health(name).flatMap(NodeHealthTracker::revision);
     }
 
-    private Optional<Vitals> vitals(String name) {
-        return Optional.ofNullable(nodes.get(name)).map(NodeWatcher::vitals);
+    private Optional<NodeHealthTracker> health(String name) {
+        return Optional.ofNullable(nodes.get(name)).map(NodeWatcher::health);
     }
 
-    private void failing(String name) {
-        Optional.ofNullable(nodes.get(name)).ifPresent(NodeWatcher::hasFailures);
+    private void onFailedRpcs(String name) {
+        Optional.ofNullable(nodes.get(name)).ifPresent(NodeWatcher::signalFailures);
     }
 
-    private void seen(Event event) {
-        if (event instanceof Event.Role role) {
-            vitals(role.name()).ifPresent(it -> it.seen(role));
+    private void onEvent(LabEvent event) {
+        if (event instanceof LabEvent.Role role) {
+            health(role.name()).ifPresent(it -> it.onRole(role));
         } else {
-            journal.tell(event);
+            journal.publish(event);
         }
     }
 
     private Duration readFaults() {
-        var faults = new Faults(lab, Progress.silent()).inForce();
-        journal.tell(new Event.Faults(faults.stream().map(LabWatcher::fault).toList()));
-        return OFTEN;
+        var faults = new FaultInjector(lab, ProgressReporter.silent()).active();
+        journal.publish(new LabEvent.Faults(faults.stream().map(LabWatcher::fault).toList()));
+        return POLL_INTERVAL;
     }
 
-    private static Event.Fault fault(Fault fault) {
-        return new Event.Fault(
+    private static LabEvent.Fault fault(Fault fault) {
+        return new LabEvent.Fault(
                 fault.id(),
                 fault.kind().toString(),
                 fault.words(),
                 fault.nodes(),
-                fault.links().stream().map(it -> new Event.Link(it.from(), it.to())).toList(),
-                Optional.of(fault.until()).filter(it -> it != Fault.FOR_EVER));
+                fault.links().stream().map(it -> new LabEvent.Link(it.from(), it.to())).toList(),
+                Optional.of(fault.until()).filter(it -> it != Fault.FOREVER));
     }
 
-    private Duration askMembersIfDue() {
-        var isRecent = membersAskedAt.filter(it -> lab.time().since(it).compareTo(MEMBERS) < 0);
+    private Duration pollMembersIfDue() {
+        var isRecent = membersPolledAt.filter(it -> lab.time().since(it).compareTo(MEMBERS_INTERVAL) < 0);
         if (isRecent.isEmpty()) {
-            askMembers();
+            pollMembers();
         }
-        return OFTEN;
+        return POLL_INTERVAL;
     }
 
     /**
  * Queries the leader or, without one, the node with the highest applied index.
  */
-    private void askMembers() {
-        var picture = journal.picture();
+    private void pollMembers() {
+        var view = journal.view();
         var furthest =
-                picture.nodes().stream()
-                        .flatMap(name -> picture.log(name).stream())
-                        .max(Comparator.comparingLong(Event.Log::applied))
-                        .map(Event.Log::name);
-        var witness = picture.leader().or(() -> furthest);
-        witness.flatMap(name -> Membership.by(lab, lab.lab().node(name)))
+                view.nodes().stream()
+                        .flatMap(name -> view.log(name).stream())
+                        .max(Comparator.comparingLong(LabEvent.Log::applied))
+                        .map(LabEvent.Log::name);
+        var source = view.leader().or(() -> furthest);
+        source.flatMap(name -> LabMembership.fetch(lab, lab.lab().node(name)))
                 .map(known -> known.members().stream().map(this::member).toList())
-                .ifPresent(members -> journal.tell(new Event.Members(members)));
-        membersAskedAt = witness.map(_ -> lab.time().nanos());
+                .ifPresent(members -> journal.publish(new LabEvent.Members(members)));
+        membersPolledAt = source.map(_ -> lab.time().nanos());
     }
 
-    private Event.Member member(Member member) {
+    private LabEvent.Member member(RemoteMember member) {
         var name =
                 lab.lab().nodes().stream()
                         .filter(node -> member.peerUrls().contains(lab.urls(node).peer()))
@@ -166,7 +166,7 @@ final class LabWatcher implements AutoCloseable {
                         .findFirst()
                         .orElse(member.name().isEmpty() ? member.hex() : member.name());
         names.put(member.id(), name);
-        return new Event.Member(member.hex(), name, member.learner(), member.started());
+        return new LabEvent.Member(member.hex(), name, member.learner(), member.started());
     }
 
     @Override

@@ -8,9 +8,9 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import turtlelab.classroom.event.Event;
+import turtlelab.classroom.event.LabEvent;
 import turtlelab.drivers.api.NodeSpec;
-import turtlelab.drivers.exec.LabFailure;
+import turtlelab.drivers.exec.LabException;
 import turtlelab.labctl.client.NodeStatus;
 import turtlelab.labctl.lab.LiveLab;
 
@@ -18,23 +18,23 @@ import turtlelab.labctl.lab.LiveLab;
  * The pollers for one node. They never request {@code /health}: that is a quorum read, and in etcd a log entry, so the view would show its own traffic.
  */
 final class NodeWatcher implements AutoCloseable {
-    private static final Duration OFTEN = Duration.ofMillis(140);
-    private static final Duration SILENCE = Duration.ofMillis(250);
-    private static final Duration SELDOM = Duration.ofMillis(900);
-    private static final Duration FIGURES = Duration.ofSeconds(3);
+    private static final Duration FAST_POLL = Duration.ofMillis(140);
+    private static final Duration STALENESS_POLL = Duration.ofMillis(250);
+    private static final Duration SLOW_POLL = Duration.ofMillis(900);
+    private static final Duration METRICS_POLL = Duration.ofSeconds(3);
 
     /**
  * Finding a remote process is expensive, so the pause is this multiple of the time it took.
  */
-    private static final int THRIFT = 10;
+    private static final int BACKOFF_FACTOR = 10;
 
     private final Supplier<LiveLab> lab;
     private final NodeSpec node;
     private final Map<Long, String> names;
-    private final Vitals vitals;
-    private final Rounds rounds;
-    private final FailedCalls failures;
-    private final Consumer<List<Event>> listener;
+    private final NodeHealthTracker health;
+    private final PollerGroup pollers;
+    private final FailedRpcTracker failures;
+    private final Consumer<List<LabEvent>> listener;
     private final Semaphore newFailures = new Semaphore(0);
 
     /**
@@ -45,38 +45,38 @@ final class NodeWatcher implements AutoCloseable {
             Supplier<LiveLab> lab,
             NodeSpec node,
             Map<Long, String> names,
-            Consumer<List<Event>> listener) {
+            Consumer<List<LabEvent>> listener) {
         this.lab = lab;
         this.node = node;
         this.names = names;
-        vitals = new Vitals(node.name(), lab.get().time(), listener);
-        rounds = new Rounds(lab.get().time());
+        health = new NodeHealthTracker(node.name(), lab.get().time(), listener);
+        pollers = new PollerGroup(lab.get().time());
         this.listener = listener;
-        failures = new FailedCalls(node.name());
-        rounds.add("status", this::askStatus);
-        rounds.add("process", this::findProcess);
-        rounds.add(
+        failures = new FailedRpcTracker(node.name());
+        pollers.add("status", this::pollStatus);
+        pollers.add("process", this::findProcess);
+        pollers.add(
                 "staleness",
                 () -> {
-                    vitals.report();
-                    return SILENCE;
+                    health.report();
+                    return STALENESS_POLL;
                 });
-        rounds.add("metrics", this::askFiguresWithoutLens);
-        rounds.add("failures", this::awaitFailures);
+        pollers.add("metrics", this::pollMetricsWithoutInspector);
+        pollers.add("failures", this::awaitFailures);
     }
 
     /**
  * Signals that the Raft inspector has counted failed RPCs.
  */
-    void hasFailures() {
+    void signalFailures() {
         newFailures.release();
     }
 
-    private Duration askFiguresWithoutLens() {
-        if (!vitals.hasLens()) {
-            hasFailures();
+    private Duration pollMetricsWithoutInspector() {
+        if (!health.hasInspector()) {
+            signalFailures();
         }
-        return FIGURES;
+        return METRICS_POLL;
     }
 
     /**
@@ -87,41 +87,41 @@ final class NodeWatcher implements AutoCloseable {
             return Duration.ZERO;
         }
         newFailures.drainPermits();
-        var page = lab.get().client(node).metrics(FailedCalls.FIGURE).found();
-        page.ifPresentOrElse(
-                it -> listener.accept(List.copyOf(failures.since(it))), this::hasFailures);
-        return SELDOM;
+        var metrics = lab.get().client(node).metrics(FailedRpcTracker.METRIC).toOptional();
+        metrics.ifPresentOrElse(
+                it -> listener.accept(List.copyOf(failures.since(it))), this::signalFailures);
+        return SLOW_POLL;
     }
 
-    Vitals vitals() {
-        return vitals;
+    NodeHealthTracker health() {
+        return health;
     }
 
-    private Duration askStatus() {
-        lab.get().client(node).status().found().ifPresentOrElse(this::answered, vitals::silent);
-        return !vitals.hasLens() ? OFTEN : SELDOM;
+    private Duration pollStatus() {
+        lab.get().client(node).status().toOptional().ifPresentOrElse(this::onStatus, health::onNoResponse);
+        return !health.hasInspector() ? FAST_POLL : SLOW_POLL;
     }
 
-    private void answered(NodeStatus status) {
+    private void onStatus(NodeStatus status) {
         names.put(status.memberId(), node.name());
         var leader = names.getOrDefault(status.leader(), Long.toHexString(status.leader()));
-        vitals.answered(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
+        health.onStatus(status, Optional.of(leader).filter(_ -> status.knowsALeader()));
     }
 
     private Duration findProcess() {
         var time = lab.get().time();
         long begin = time.nanos();
         try {
-            vitals.found(lab.get().process(node));
-        } catch (LabFailure _) {
-            vitals.lost();
+            health.onProcess(lab.get().process(node));
+        } catch (LabException _) {
+            health.onMachineLost();
         }
-        var rest = time.since(begin).multipliedBy(THRIFT).toMillis();
-        return Duration.ofMillis(Math.clamp(rest, OFTEN.toMillis(), FIGURES.toMillis()));
+        var pause = time.since(begin).multipliedBy(BACKOFF_FACTOR).toMillis();
+        return Duration.ofMillis(Math.clamp(pause, FAST_POLL.toMillis(), METRICS_POLL.toMillis()));
     }
 
     @Override
     public void close() {
-        rounds.close();
+        pollers.close();
     }
 }

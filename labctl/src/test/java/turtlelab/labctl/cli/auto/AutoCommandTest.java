@@ -14,9 +14,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.ctl.stage.EtcdProcess;
 import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.cluster.Cluster;
-import turtlelab.join.cluster.KeySpace;
-import turtlelab.labctl.stage.Called;
+import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.join.cluster.RemoteKeySpace;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
@@ -25,14 +25,14 @@ import turtlelab.labctl.stage.RecordingDriver;
 class AutoCommandTest {
     @TempDir static Path folder;
     private static EtcdProcess etcd;
-    private static KeySpace keys;
+    private static RemoteKeySpace keys;
 
     @BeforeAll
     static void begin() throws Exception {
         assumeTrue(EtcdProcess.isInstalled(), "skipped: no /usr/bin/etcd (apt: etcd-server)");
         etcd = EtcdProcess.start(folder, "h1", "127.2.61.1", "--initial-cluster=h1=" + peer(1));
         assertThat(etcd.isHealthyWithin(30)).isTrue();
-        keys = new KeySpace(new Cluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)));
+        keys = new RemoteKeySpace(new GatewayCluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)));
         keys.put(AutoKeys.NOMINATED + "h1", peer(1), 0);
         for (int number = 1; number <= 3; number++) {
             keys.put(AutoKeys.NAME + "h" + number, "mark", 0);
@@ -54,12 +54,12 @@ class AutoCommandTest {
         return "http://127.2.61." + number + ":2380";
     }
 
-    private static Called auto(String... words) {
+    private static LabctlRun auto(String... args) {
         var all = new ArrayList<>(List.of("auto"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         all.add("--endpoints=" + etcd.clientUrl().replace("http://", ""));
         try (var driver = new RecordingDriver()) {
-            return Called.labctl(folder, driver, all.toArray(String[]::new));
+            return LabctlRun.labctl(folder, driver, all.toArray(String[]::new));
         }
     }
 
@@ -92,7 +92,7 @@ class AutoCommandTest {
     }
 
     @Test
-    void aSizeIsAskedForInTheKeyOfThePostAndNonsenseIsRefused() throws Exception {
+    void theSizeIsStoredInMgmtsKeyAndInvalidValuesAreRefused() throws Exception {
         var two = auto("size", "2");
         assertThat(two.exitCode()).isZero();
         assertThat(two.out()).isEqualTo("2\n");
@@ -122,7 +122,7 @@ class AutoCommandTest {
     }
 
     @Test
-    void aPauseIsThereWithItsReasonUntilItIsTakenBack() throws Exception {
+    void aPauseKeepsItsReasonUntilResumed() throws Exception {
         assertThat(auto("pause", "a", "break").exitCode()).isZero();
         assertThat(keys.get(AutoKeys.PAUSED).orElseThrow().value()).isEqualTo("a break");
         assertThat(auto("resume").exitCode()).isZero();
@@ -130,7 +130,7 @@ class AutoCommandTest {
     }
 
     @Test
-    void historyAndExplanationAreTheLeadersOwnWords() throws Exception {
+    void historyAndExplainPrintWhatTheLeaderRecorded() throws Exception {
         var entry =
                 "{\"number\":7,\"term\":2,\"did\":\"nominate h2\",\"why\":\"1 of 3 members\","
                         + "\"members\":1,\"wanted\":3,\"guard\":\"1 voter needs 1\"}";
@@ -149,27 +149,27 @@ class AutoCommandTest {
     }
 
     @Test
-    void withoutEndpointsTheRaisedLabIsAsked(@TempDir Path raised) throws Exception {
+    void withoutEndpointsTheCurrentLabIsUsed(@TempDir Path raised) throws Exception {
         var turtle = "{ name: turtle1, local: 127.2.63.2, vm: 10.0.0.2 }";
         Files.writeString(
                 raised.resolve("lab.yaml"),
                 "driver: recording\nengine: etcd\nnodes:\n  - " + turtle + "\n");
         try (var driver = new RecordingDriver()) {
-            assertThat(Called.labctl(raised, driver, "up").exitCode()).isZero();
-            Called.labctl(raised, driver, "kill", "turtle1");
-            assertThat(Called.labctl(raised, driver, "auto", "status").err())
+            assertThat(LabctlRun.labctl(raised, driver, "up").exitCode()).isZero();
+            LabctlRun.labctl(raised, driver, "kill", "turtle1");
+            assertThat(LabctlRun.labctl(raised, driver, "auto", "status").err())
                     .contains("http://127.2.63.2:2379: connection refused");
         }
     }
 
     @Test
-    void anUnreachableClusterIsSaidToBeOne() {
+    void anUnreachableClusterIsReported() {
         try (var driver = new RecordingDriver()) {
-            var called =
-                    Called.labctl(folder, driver, "auto", "status", "--endpoints=127.2.61.9:1");
-            assertThat(called.exitCode()).isEqualTo(4);
-            assertThat(called.err()).contains("connection refused; name a running member");
-            var few = Called.labctl(folder, driver, "auto", "demo", "--hosts=1");
+            var labctlRun =
+                    LabctlRun.labctl(folder, driver, "auto", "status", "--endpoints=127.2.61.9:1");
+            assertThat(labctlRun.exitCode()).isEqualTo(4);
+            assertThat(labctlRun.err()).contains("connection refused; name a running member");
+            var few = LabctlRun.labctl(folder, driver, "auto", "demo", "--hosts=1");
             assertThat(few.exitCode()).isEqualTo(1);
         }
     }

@@ -14,9 +14,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Json;
-import turtlelab.join.tls.Papers;
+import turtlelab.join.tls.CertifiedKey;
 import turtlelab.join.tls.Pem;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
@@ -25,8 +25,8 @@ import turtlelab.labctl.stage.RecordingDriver;
 class CertsCommandTest {
     @TempDir Path folder;
 
-    private Called certs(String line) {
-        return Called.labctl(
+    private LabctlRun certs(String line) {
+        return LabctlRun.labctl(
                 folder, new RecordingDriver(), Clock.SYSTEM, ("certs " + line).split(" ", -1));
     }
 
@@ -34,7 +34,7 @@ class CertsCommandTest {
         return folder.resolve(".lab/certs").resolve(name);
     }
 
-    private List<String> flaws() {
+    private List<String> defects() {
         return Json.read(certs("show --json").out())
                 .valueStream()
                 .map(it -> it.path("name").asText() + " " + it.path("state").asText())
@@ -63,24 +63,24 @@ class CertsCommandTest {
         "other-host, for another host",
         "other-authority, of another authority"
     })
-    void whatIsSpoiltIsFoundAndRenewedWithItsKey(String flaw, String words) throws IOException {
+    void anInvalidCertificateIsFoundAndRenewedWithItsKey(String defect, String message) throws IOException {
         var key = Files.readString(file("turtle2-peer.key"));
-        certs("spoil turtle2-peer --as " + flaw);
-        assertThat(flaws()).singleElement().asString().startsWith("turtle2-peer " + words);
+        certs("spoil turtle2-peer --as " + defect);
+        assertThat(defects()).singleElement().asString().startsWith("turtle2-peer " + message);
         certs("renew turtle2");
-        assertThat(flaws()).isEmpty();
+        assertThat(defects()).isEmpty();
         assertThat(file("turtle2-peer.key")).hasContent(key);
     }
 
     @Test
     void aRevocationTakesEarlierOnesTooAndEndsOnlyByNameWithANewKey() {
-        var first = Papers.read(file("client-alice.pem"), file("client-alice.key"));
+        var first = CertifiedKey.read(file("client-alice.pem"), file("client-alice.key"));
         certs("renew");
         certs("revoke alice");
         certs("renew");
-        assertThat(flaws()).containsExactly("client-alice revoked");
+        assertThat(defects()).containsExactly("client-alice revoked");
         certs("renew alice");
-        assertThat(flaws()).isEmpty();
+        assertThat(defects()).isEmpty();
         assertThat(Pem.revoked(file("crl.pem")))
                 .hasSize(2)
                 .contains(first.certificate().getSerialNumber());
@@ -94,15 +94,15 @@ class CertsCommandTest {
         "renew --days 0, use 1 to",
         "spoil alice --as other-host, names no host"
     })
-    void wrongWordsAreRefusedWithTheCure(String line, String words) {
-        var called = certs(line);
-        assertThat(called.exitCode()).isEqualTo(1);
-        assertThat(called.err()).contains(words);
-        assertThat(flaws()).isEmpty();
+    void invalidArgumentsAreRefusedWithTheFix(String line, String message) {
+        var labctlRun = certs(line);
+        assertThat(labctlRun.exitCode()).isEqualTo(1);
+        assertThat(labctlRun.err()).contains(message);
+        assertThat(defects()).isEmpty();
     }
 
     @Test
-    void aLostKeyOfTheAuthorityIsNamed() throws IOException {
+    void aMissingCaKeyIsNamed() throws IOException {
         Files.delete(file("ca.key"));
         assertThat(certs("renew").err()).contains("ca.key: no such file").hasLineCount(1);
     }

@@ -14,29 +14,29 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Http;
+import turtlelab.join.base.SimpleHttp;
 import turtlelab.labctl.discovery.DiscoveryServer;
-import turtlelab.labctl.discovery.Tokens;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.discovery.DiscoveryTokenStore;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
  * Tests of {@code labctl discovery} from a new user's point of view.
  */
 class DiscoveryCommandTest {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @TempDir Path folder;
     private DiscoveryServer service;
 
     @BeforeEach
     void open() {
-        var settings = new Tokens.Settings(Duration.ofHours(1), Duration.ZERO);
+        var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service =
                 DiscoveryServer.open(
                         new InetSocketAddress("127.2.78.1", 0),
                         "",
-                        new Tokens(settings, Clock.SYSTEM),
+                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
                         DiscoveryServer.Faults.NONE,
                         Clock.SYSTEM);
     }
@@ -46,11 +46,11 @@ class DiscoveryCommandTest {
         service.close();
     }
 
-    private Called discovery(String... words) {
+    private LabctlRun discovery(String... args) {
         var all = new ArrayList<>(List.of("discovery"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         try (var driver = new RecordingDriver()) {
-            return Called.labctl(folder, driver, all.toArray(String[]::new));
+            return LabctlRun.labctl(folder, driver, all.toArray(String[]::new));
         }
     }
 
@@ -64,7 +64,7 @@ class DiscoveryCommandTest {
     void aTokenIsMadeShownAndCorrected() throws Exception {
         var token = token();
         assertThat(token).matches(service.url() + "/[0-9a-f]{32}");
-        Http.send(Http.Request.putForm(token + "/abc", "value=n1=http://h:2380"), LIMIT);
+        SimpleHttp.send(SimpleHttp.Request.putForm(token + "/abc", "value=n1=http://h:2380"), TIMEOUT);
 
         var shown = discovery("show", token);
         assertThat(shown.exitCode()).isZero();
@@ -90,7 +90,7 @@ class DiscoveryCommandTest {
     }
 
     @Test
-    void aServiceOutOfReachIsNamedWithTheCure() {
+    void anUnreachableServiceIsNamedWithTheFix() {
         var made = discovery("new", "--server", "127.2.78.1:1");
         assertThat(made.exitCode()).isEqualTo(4);
         assertThat(made.err()).contains("127.2.78.1:1 (connection refused)", "discovery serve");
@@ -110,14 +110,14 @@ class DiscoveryCommandTest {
                 "serve --fail-every -1|--fail-every -1: use 0 or more",
                 "serve --token-ttl soon|--token-ttl soon: use 500ms, 2s, 1h",
             })
-    void nonsenseIsRefusedAndNothingPrinted(String words, String text) {
-        var line = new ArrayList<>(List.of(words.split(" ", -1)));
+    void invalidInputIsRefusedAndNothingPrinted(String args, String text) {
+        var line = new ArrayList<>(List.of(args.split(" ", -1)));
         if (line.getFirst().equals("new")) {
             line.addAll(List.of("--server", service.url()));
         }
-        var called = discovery(line.toArray(String[]::new));
-        assertThat(called.exitCode()).as(called.err()).isEqualTo(1);
-        assertThat(called.err()).containsIgnoringCase(text);
-        assertThat(called.out()).isEmpty();
+        var labctlRun = discovery(line.toArray(String[]::new));
+        assertThat(labctlRun.exitCode()).as(labctlRun.err()).isEqualTo(1);
+        assertThat(labctlRun.err()).containsIgnoringCase(text);
+        assertThat(labctlRun.out()).isEmpty();
     }
 }

@@ -21,10 +21,10 @@ import org.xbill.DNS.Record;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsServer;
-import turtlelab.labctl.dns.server.Misbehaviour;
-import turtlelab.labctl.dns.server.Zone;
+import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsZone;
 import turtlelab.labctl.lab.Ports;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -34,25 +34,25 @@ import turtlelab.labctl.stage.TestLabs;
 class DnsClusterCommandTest {
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();
-    private final Zone zone = new Zone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
+    private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private DnsServer server;
 
     @BeforeEach
     void open() throws IOException {
         TestLabs.writeFile(folder, 83, 3);
-        serve(Misbehaviour.NONE);
+        serve(DnsFaults.NONE);
     }
 
-    private void serve(Misbehaviour misbehaviour) {
+    private void serve(DnsFaults dnsFaults) {
         var address = new InetSocketAddress("127.2.83.1", 0);
-        server = DnsServer.open(address, zone, misbehaviour, Clock.SYSTEM);
+        server = DnsServer.open(address, zone, dnsFaults, Clock.SYSTEM);
     }
 
     /** The second node's own resolver is an hour behind. */
-    private void serveOldNewsToTheSecond() {
+    private void serveStaleRecordsToTheSecond() {
         server.close();
         var ages = Map.of("127.2.83.3", Duration.ofHours(1));
-        serve(new Misbehaviour(Duration.ZERO, ages, 0, Duration.ZERO));
+        serve(new DnsFaults(Duration.ZERO, ages, 0, Duration.ZERO));
     }
 
     @AfterEach
@@ -61,10 +61,10 @@ class DnsClusterCommandTest {
         driver.close();
     }
 
-    private Called create(String... more) {
-        var words = new ArrayList<>(List.of("dns-cluster", "create", "--server", at()));
-        words.addAll(List.of(more));
-        return Called.labctl(folder, driver, words.toArray(String[]::new));
+    private LabctlRun create(String... more) {
+        var args = new ArrayList<>(List.of("dns-cluster", "create", "--server", at()));
+        args.addAll(List.of(more));
+        return LabctlRun.labctl(folder, driver, args.toArray(String[]::new));
     }
 
     private String at() {
@@ -84,12 +84,12 @@ class DnsClusterCommandTest {
         return record.getName().toString().startsWith("_etcd-");
     }
 
-    private long acts(String verb) {
+    private long countCalls(String verb) {
         return driver.acts.stream().filter(it -> it.startsWith(verb + " etcd-")).count();
     }
 
     @Test
-    void eachNodeGetsANameThatNeverWasAndThreeRecords() {
+    void eachNodeGetsAUniqueNameAndThreeRecords() {
         var made = create();
         assertThat(made.exitCode()).as(made.err()).isZero();
         assertThat(made.out().lines())
@@ -100,33 +100,33 @@ class DnsClusterCommandTest {
         var second = create();
         assertThat(second.exitCode()).isEqualTo(2);
         assertThat(second.err()).contains("a lab already exists here: run `labctl down`");
-        var gone = Called.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
+        var gone = LabctlRun.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
         assertThat(gone.exitCode()).as(gone.err()).isZero();
         assertThat(published()).isEmpty();
         assertThat(driver.running()).isEmpty();
     }
 
     @Test
-    void aResolverThatLagsStopsItBeforeAnyDaemonAndAllIsTakenBack() {
-        serveOldNewsToTheSecond();
+    void aLaggingResolverCausesARollbackBeforeAnyDaemonStarts() {
+        serveStaleRecordsToTheSecond();
         var made = create("--dns-timeout", "2");
         assertThat(made.exitCode()).isEqualTo(4);
         assertThat(made.out()).isEmpty();
         assertThat(made.err()).contains("rolling back", "DNS is not ready after 2 s");
-        assertThat(acts("launch")).isZero();
-        assertThat(acts("destroy")).isEqualTo(3);
+        assertThat(countCalls("launch")).isZero();
+        assertThat(countCalls("destroy")).isEqualTo(3);
         assertThat(published()).isEmpty();
         assertThat(folder.resolve(".lab")).doesNotExist();
     }
 
     @Test
     void withoutARollbackAllThatWasMadeIsListedAndStays() {
-        serveOldNewsToTheSecond();
+        serveStaleRecordsToTheSecond();
         var made = create("--dns-timeout", "2", "--no-rollback");
         assertThat(made.exitCode()).isEqualTo(4);
         assertThat(made.err()).contains("left as they are: etcd-");
-        assertThat(acts("launch")).isZero();
-        assertThat(acts("destroy")).isZero();
+        assertThat(countCalls("launch")).isZero();
+        assertThat(countCalls("destroy")).isZero();
         assertThat(published()).hasSize(9);
     }
 
@@ -134,18 +134,18 @@ class DnsClusterCommandTest {
  * The command waits for the nodes to respond, so that doctor can report the split at once.
  */
     @Test
-    void theAccidentEndsWhenEachNodeAnswers() {
+    void oneByOneReturnsWhenEachNodeResponds() {
         var made = create("--one-by-one");
         assertThat(made.exitCode()).as(made.err()).isZero();
         assertThat(made.err().lines().filter(it -> it.endsWith(": answers"))).hasSize(2);
-        assertThat(acts("launch")).isEqualTo(3);
+        assertThat(countCalls("launch")).isEqualTo(3);
     }
 
     @Test
     void downTakesTheRecordsAlongSoThatTheNextClusterIsMadeAtOnce() {
         assertThat(create("--one-by-one").exitCode()).isZero();
         assertThat(published()).hasSize(9);
-        var down = Called.labctl(folder, driver, "down");
+        var down = LabctlRun.labctl(folder, driver, "down");
         assertThat(down.exitCode()).as(down.err()).isZero();
         assertThat(published()).isEmpty();
         assertThat(folder.resolve(".lab")).doesNotExist();
@@ -156,7 +156,7 @@ class DnsClusterCommandTest {
     void downThatCannotReachTheNameServerSaysWhatIsLeftAndGoesOn() {
         create();
         server.close();
-        var down = Called.labctl(folder, driver, "down");
+        var down = LabctlRun.labctl(folder, driver, "down");
         assertThat(down.exitCode()).as(down.err()).isZero();
         assertThat(down.err())
                 .contains("records may be left in DNS: `labctl dns-cluster destroy --server 127");
@@ -167,7 +167,7 @@ class DnsClusterCommandTest {
  * It fails without waiting or creating anything, and the suggested command works.
  */
     @Test
-    void recordsOfNodesThatAreGoneAreRefusedAtOnceWithTheCure() {
+    void staleRecordsAreRefusedAtOnceWithTheFix() {
         var gone = "etcd-0123456789abcdef0123456789abcdef";
         zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of(gone, "127.2.83.9"));
         var made = create();
@@ -176,7 +176,7 @@ class DnsClusterCommandTest {
                 .contains("lab.test has records of nodes that are gone (1)")
                 .contains("`labctl dns-cluster destroy --server " + at());
         assertThat(driver.acts).isEmpty();
-        var cleared = Called.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
+        var cleared = LabctlRun.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
         assertThat(cleared.exitCode()).as(cleared.err()).isZero();
         assertThat(cleared.err()).contains("no lab exists", gone);
         assertThat(published()).isEmpty();
@@ -184,15 +184,15 @@ class DnsClusterCommandTest {
     }
 
     @Test
-    void whatSomebodyPublishedByHandIsTheirsToTakeOut() {
+    void manuallyPublishedRecordsAreNotRemoved() {
         zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of("mine", "127.2.83.9"));
         assertThat(create().err()).contains("`labctl dns rm mine --server " + at());
-        Called.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
+        LabctlRun.labctl(folder, driver, "dns-cluster", "destroy", "--server", at());
         assertThat(published()).hasSize(3);
     }
 
     @Test
-    void aDomainWhoseClusterRunsIsNobodyElses() throws IOException {
+    void theDomainOfARunningClusterCannotBeReused() throws IOException {
         zone.add(new NodeRecords("lab.test", Ports.STANDARD, 1).of("mine", "127.2.83.9"));
         try (var _ = new ServerSocket(2380, 1, InetAddress.ofLiteral("127.2.83.9"))) {
             assertThat(create().err()).contains("choose another --domain");
@@ -201,8 +201,8 @@ class DnsClusterCommandTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"--size 0", "--size 8", "--size many", "--ttl 0", "--dns-timeout soon"})
-    void nonsenseIsRefusedAndNothingMade(String words) {
-        var made = create(words.split(" ", -1));
+    void invalidInputIsRefusedAndNothingCreated(String args) {
+        var made = create(args.split(" ", -1));
         assertThat(made.exitCode()).as(made.err()).isEqualTo(1);
         assertThat(made.out()).isEmpty();
         assertThat(driver.acts).isEmpty();

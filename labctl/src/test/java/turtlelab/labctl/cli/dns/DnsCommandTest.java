@@ -15,9 +15,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsServer;
-import turtlelab.labctl.dns.server.Misbehaviour;
-import turtlelab.labctl.dns.server.Zone;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsZone;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
@@ -31,10 +31,10 @@ class DnsCommandTest {
     @BeforeEach
     void open() {
         var time = Clock.SYSTEM;
-        var zone = new Zone(NodeRecords.name("lab.test"), 1, time);
+        var zone = new DnsZone(NodeRecords.name("lab.test"), 1, time);
         server =
                 DnsServer.open(
-                        new InetSocketAddress("127.2.79.1", 0), zone, Misbehaviour.NONE, time);
+                        new InetSocketAddress("127.2.79.1", 0), zone, DnsFaults.NONE, time);
         at = "127.2.79.1:" + server.address().getPort();
     }
 
@@ -43,11 +43,11 @@ class DnsCommandTest {
         server.close();
     }
 
-    private Called dns(String... words) {
+    private LabctlRun dns(String... args) {
         var all = new ArrayList<>(List.of("dns"));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         try (var driver = new RecordingDriver()) {
-            return Called.labctl(folder, driver, all.toArray(String[]::new));
+            return LabctlRun.labctl(folder, driver, all.toArray(String[]::new));
         }
     }
 
@@ -102,12 +102,12 @@ class DnsCommandTest {
 
     @Test
     void aNameServerOutOfReachIsNamed() {
-        for (var words : new String[] {"records", "add n1 127.0.0.1", "rm n1"}) {
-            var line = new ArrayList<>(List.of(words.split(" ", -1)));
+        for (var args : new String[] {"records", "add n1 127.0.0.1", "rm n1"}) {
+            var line = new ArrayList<>(List.of(args.split(" ", -1)));
             line.addAll(List.of("--server", "127.2.79.1:1"));
-            var called = dns(line.toArray(String[]::new));
-            assertThat(called.exitCode()).as(words + ": " + called.err()).isEqualTo(4);
-            assertThat(called.err()).contains("127.2.79.1:1");
+            var labctlRun = dns(line.toArray(String[]::new));
+            assertThat(labctlRun.exitCode()).as(args + ": " + labctlRun.err()).isEqualTo(4);
+            assertThat(labctlRun.err()).contains("127.2.79.1:1");
         }
     }
 
@@ -131,10 +131,10 @@ class DnsCommandTest {
                 "serve --listen 127.0.0.1:99999|--listen",
                 "sync|no lab exists: specify the cluster with --endpoints",
             })
-    void nonsenseIsRefusedAndNothingPrinted(String words, String text) {
-        var called = dns(words.split(" ", -1));
-        assertThat(called.exitCode()).as(called.err()).isEqualTo(1);
-        assertThat(called.err()).contains(text);
-        assertThat(called.out()).isEmpty();
+    void invalidInputIsRefusedAndNothingPrinted(String args, String text) {
+        var labctlRun = dns(args.split(" ", -1));
+        assertThat(labctlRun.exitCode()).as(labctlRun.err()).isEqualTo(1);
+        assertThat(labctlRun.err()).contains(text);
+        assertThat(labctlRun.out()).isEmpty();
     }
 }

@@ -17,9 +17,9 @@ import org.xbill.DNS.Record;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.dns.server.DnsServer;
-import turtlelab.labctl.dns.server.Misbehaviour;
-import turtlelab.labctl.dns.server.Zone;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.dns.server.DnsFaults;
+import turtlelab.labctl.dns.server.DnsZone;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -27,18 +27,18 @@ import turtlelab.labctl.stage.TestLabs;
  * Tests of {@code labctl dns sync --watch} during outages of the name server and the lab. One scripted step runs between polls, followed at the end by Ctrl-C.
  */
 class DnsSyncCommandTest {
-    private static final Duration BETWEEN_LOOKS = Duration.ofSeconds(2);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(2);
 
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();
-    private final Zone zone = new Zone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
+    private final DnsZone zone = new DnsZone(NodeRecords.name("lab.test"), 1, Clock.SYSTEM);
     private final Queue<Runnable> events = new ArrayDeque<>();
     private DnsServer server;
 
     @BeforeEach
-    void raise() throws IOException {
+    void createLab() throws IOException {
         TestLabs.writeFile(folder, 84, 3);
-        assertThat(Called.labctl(folder, driver, "up").exitCode()).isZero();
+        assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
         open(0);
     }
 
@@ -50,13 +50,13 @@ class DnsSyncCommandTest {
 
     private void open(int port) {
         var address = new InetSocketAddress("127.2.84.1", port);
-        server = DnsServer.open(address, zone, Misbehaviour.NONE, Clock.SYSTEM);
+        server = DnsServer.open(address, zone, DnsFaults.NONE, Clock.SYSTEM);
     }
 
     /**
  * A clock that runs the next step between two polls, and interrupts when none is left.
  */
-    private final class Course implements Clock {
+    private final class ScriptedClock implements Clock {
         @Override
         public long nanos() {
             return 0;
@@ -64,7 +64,7 @@ class DnsSyncCommandTest {
 
         @Override
         public void pause(Duration length) throws InterruptedException {
-            if (!length.equals(BETWEEN_LOOKS)) {
+            if (!length.equals(POLL_INTERVAL)) {
                 return; // the TTL of the removed records
             }
             if (events.isEmpty()) {
@@ -74,10 +74,10 @@ class DnsSyncCommandTest {
         }
     }
 
-    private Called watch() {
+    private LabctlRun watch() {
         var at = "127.2.84.1:" + server.address().getPort();
         var words = new String[] {"dns", "sync", "--watch", "--server", at};
-        return Called.labctl(folder, driver, new Course(), words);
+        return LabctlRun.labctl(folder, driver, new ScriptedClock(), words);
     }
 
     private List<String> targets() {
@@ -116,9 +116,9 @@ class DnsSyncCommandTest {
         events.add(driver::close);
         events.add(() -> assertThat(targets()).hasSize(3));
         events.add(this::removeTurtle3);
-        events.add(() -> Called.labctl(folder, driver, "start", "turtle1", "turtle2"));
+        events.add(() -> LabctlRun.labctl(folder, driver, "start", "turtle1", "turtle2"));
         events.add(() -> assertThat(targets()).containsExactly("turtle1", "turtle2"));
-        events.add(() -> Called.labctl(folder, driver, "start"));
+        events.add(() -> LabctlRun.labctl(folder, driver, "start"));
         events.add(() -> assertThat(targets()).hasSameSizeAs(lab));
         var watched = watch();
         assertThat(events).isEmpty();

@@ -10,23 +10,23 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.ctl.RealEtcd;
+import turtlelab.ctl.SingleEtcd;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Json;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
  * Tests against a real etcd as an external cluster.
  */
 class CheckCommandTest {
-    private static RealEtcd etcd;
+    private static SingleEtcd etcd;
     @TempDir Path folder;
 
     @BeforeAll
     static void start(@TempDir Path data) throws InterruptedException {
-        assumeTrue(RealEtcd.isInstalled(), "Skipped: etcd is not installed");
-        etcd = RealEtcd.start(data);
+        assumeTrue(SingleEtcd.isInstalled(), "Skipped: etcd is not installed");
+        etcd = SingleEtcd.start(data);
     }
 
     @AfterAll
@@ -36,16 +36,16 @@ class CheckCommandTest {
         }
     }
 
-    private Called labctl(String line) {
-        return Called.labctl(folder, new RecordingDriver(), Clock.SYSTEM, line.split(" ", -1));
+    private LabctlRun labctl(String line) {
+        return LabctlRun.labctl(folder, new RecordingDriver(), Clock.SYSTEM, line.split(" ", -1));
     }
 
-    private Called check(String more) {
+    private LabctlRun check(String more) {
         return labctl("check --for 2s --endpoints %s %s".formatted(etcd.url(), more));
     }
 
-    private String ctl(String words) {
-        return labctl("ctl --endpoints %s %s".formatted(etcd.url(), words)).out();
+    private String ctl(String args) {
+        return labctl("ctl --endpoints %s %s".formatted(etcd.url(), args)).out();
     }
 
     @ParameterizedTest
@@ -58,15 +58,15 @@ class CheckCommandTest {
         "early-lease, leases",
         "shared-lock, locks"
     })
-    void eachSinnerIsConvicted(String sin, String promise) {
-        var check = check("--json --sin " + sin);
+    void eachInjectedAnomalyIsDetected(String anomaly, String guarantee) {
+        var check = check("--json --sin " + anomaly);
         assertThat(check.exitCode()).as(check.toString()).isEqualTo(7);
-        assertThat(Json.read(check.out()).at("/promises/" + promise + "/standing").asText())
+        assertThat(Json.read(check.out()).at("/promises/" + guarantee + "/standing").asText())
                 .isEqualTo("broken");
     }
 
     @Test
-    void anHonestClusterKeepsItsWordAndItsHistorySaysSoAgain() {
+    void aCorrectClusterPassesAndSoDoesItsSavedHistory() {
         var check = check("--history h.jsonl");
         assertThat(check.exitCode()).as(check.toString()).isZero();
         assertThat(folder.resolve("h.html")).content().contains("Verdict: kept");

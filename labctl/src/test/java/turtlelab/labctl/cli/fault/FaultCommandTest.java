@@ -9,7 +9,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -18,7 +18,7 @@ class FaultCommandTest {
     private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
-    void raise() throws IOException {
+    void createLab() throws IOException {
         TestLabs.writeFile(folder, 7, 3);
         assertThat(labctl("up").exitCode()).isZero();
     }
@@ -28,8 +28,8 @@ class FaultCommandTest {
         driver.close();
     }
 
-    private Called labctl(String line) {
-        return Called.labctl(folder, driver, line.split(" ", -1));
+    private LabctlRun labctl(String line) {
+        return LabctlRun.labctl(folder, driver, line.split(" ", -1));
     }
 
     @Test
@@ -54,7 +54,7 @@ class FaultCommandTest {
     }
 
     @Test
-    void theQuorumIsTakenOnlyByForce() {
+    void quorumLossRequiresForce() {
         labctl("fault add pause turtle3");
         var refused = labctl("fault add kill turtle2");
         assertThat(refused.exitCode()).isEqualTo(2);
@@ -74,7 +74,7 @@ class FaultCommandTest {
     }
 
     @Test
-    void whatTheLabCannotHaveIsRefusedWithWhatCan() {
+    void anUnsupportedFaultIsRefusedWithWhatSupportsIt() {
         assertThat(labctl("fault add clock-offset turtle1 -1h").err())
                 .contains("not possible with etcd", "the engine turtled");
         assertThat(labctl("fault add delay all").err()).contains("but docker");
@@ -84,7 +84,7 @@ class FaultCommandTest {
     }
 
     @Test
-    void aScriptIsCheckedWholeBeforeItsFirstFault() throws Exception {
+    void aScriptIsFullyValidatedBeforeItsFirstFault() throws Exception {
         Files.writeString(folder.resolve("s.yaml"), "at 1s: kill turtle1\nat 2s: kill turtel2");
         assertThat(labctl("fault script s.yaml").err()).contains("s.yaml:2:", "'turtle2'?");
         assertThat(driver.acts).noneMatch(it -> it.startsWith("SIG"));

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.ctl.stage.EtcdProcess;
-import turtlelab.join.cluster.Cluster;
-import turtlelab.labctl.stage.Called;
+import turtlelab.join.cluster.GatewayCluster;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
@@ -42,16 +42,16 @@ class GuardedAddTest {
         }
     }
 
-    private Called ctl(String... words) {
+    private LabctlRun ctl(String... args) {
         var all = new ArrayList<>(List.of("ctl", "--endpoints=" + etcd.clientUrl()));
-        all.addAll(List.of(words));
+        all.addAll(List.of(args));
         try (var driver = new RecordingDriver()) {
-            return Called.labctl(folder, driver, Map.of(), all.toArray(String[]::new));
+            return LabctlRun.labctl(folder, driver, Map.of(), all.toArray(String[]::new));
         }
     }
 
     private int members() throws Exception {
-        return new Cluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)).members().size();
+        return new GatewayCluster(List.of(etcd.clientUrl()), Duration.ofSeconds(5)).members().size();
     }
 
     @Test

@@ -14,15 +14,15 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.base.Clock;
-import turtlelab.join.base.Http;
+import turtlelab.join.base.SimpleHttp;
 import turtlelab.labctl.discovery.DiscoveryServer;
-import turtlelab.labctl.discovery.Tokens;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.discovery.DiscoveryTokenStore;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /** Where {@code labctl join} takes its settings from. */
 class JoinCommandTest {
-    private static final Duration LIMIT = Duration.ofSeconds(5);
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     @TempDir Path folder;
     private final RecordingDriver driver = new RecordingDriver();
@@ -31,15 +31,15 @@ class JoinCommandTest {
 
     @BeforeEach
     void open() throws Exception {
-        var settings = new Tokens.Settings(Duration.ofHours(1), Duration.ZERO);
+        var settings = new DiscoveryTokenStore.Settings(Duration.ofHours(1), Duration.ZERO);
         service =
                 DiscoveryServer.open(
                         new InetSocketAddress("127.2.46.100", 0),
                         "",
-                        new Tokens(settings, Clock.SYSTEM),
+                        new DiscoveryTokenStore(settings, Clock.SYSTEM),
                         DiscoveryServer.Faults.NONE,
                         Clock.SYSTEM);
-        token = Http.send(Http.Request.get(service.url() + "/new?size=3"), LIMIT).body();
+        token = SimpleHttp.send(SimpleHttp.Request.get(service.url() + "/new?size=3"), TIMEOUT).body();
     }
 
     @AfterEach
@@ -50,9 +50,9 @@ class JoinCommandTest {
 
     @Test
     void elasticEtcdsEnvironmentIsEnough() {
-        var called = join(environment());
-        assertThat(called.exitCode()).as(called.err()).isZero();
-        assertThat(called.out())
+        var labctlRun = join(environment());
+        assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
+        assertThat(labctlRun.out())
                 .isEqualTo(
                         """
                         ETCD_INITIAL_CLUSTER_STATE="new"
@@ -65,24 +65,24 @@ class JoinCommandTest {
     }
 
     @Test
-    void aFlagIsStrongerThanTheEnvironment() {
-        var called = join(environment(), "--name=n2", "-o", "flags");
-        assertThat(called.exitCode()).as(called.err()).isZero();
-        assertThat(called.out()).contains(" -name=n2 ").doesNotContain("n1 ");
+    void aFlagOverridesTheEnvironment() {
+        var labctlRun = join(environment(), "--name=n2", "-o", "flags");
+        assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
+        assertThat(labctlRun.out()).contains(" -name=n2 ").doesNotContain("n1 ");
     }
 
     @Test
-    void seedsThatWantCertificatesAreRefusedByName() {
-        var called = join(environment(), "--seeds=http://127.2.46.1:2379,https://127.2.46.2:2379");
-        assertThat(called.exitCode()).isEqualTo(1);
-        assertThat(called.out()).isEmpty();
-        assertThat(called.err())
+    void tlsSeedsAreRefusedByName() {
+        var labctlRun = join(environment(), "--seeds=http://127.2.46.1:2379,https://127.2.46.2:2379");
+        assertThat(labctlRun.exitCode()).isEqualTo(1);
+        assertThat(labctlRun.out()).isEmpty();
+        assertThat(labctlRun.err())
                 .contains(
                         "--seeds https://127.2.46.2:2379: automatic joining works over http:// only");
     }
 
     @Test
-    void nonsenseInTheEnvironmentIsNamed() {
+    void anInvalidEnvironmentVariableIsNamed() {
         assertRefused("ELASTIC_ETCD_JOIN_STRATEGY", "x", "invalid join strategy \"x\"");
         assertRefused("ELASTIC_ETCD_CLUSTER_SIZE", "many", "--cluster-size: \"many\" is no");
         assertRefused("ELASTIC_ETCD_CLIENT_PORT", "70000", "--client-port: use 1 to 65535");
@@ -110,16 +110,16 @@ class JoinCommandTest {
                 "--name=n --discovery=http://h/t --seeds=http://h:1|--seeds: give one of them",
                 "--name=n --discovery-srv=h --seeds=http://h:1|--seeds: give one of them"
             })
-    void whatIsMissingIsNamedInTheOrderOfTheOriginal(String words, String why) {
-        var called = join(Map.of(), words.split(" "));
-        assertThat(called.exitCode()).isEqualTo(1);
-        assertThat(called.err()).contains(why);
-        assertThat(called.out()).isEmpty();
+    void whatIsMissingIsNamedInTheOrderOfTheOriginal(String args, String why) {
+        var labctlRun = join(Map.of(), args.split(" "));
+        assertThat(labctlRun.exitCode()).isEqualTo(1);
+        assertThat(labctlRun.err()).contains(why);
+        assertThat(labctlRun.out()).isEmpty();
     }
 
     @Test
     void oneDashIsAsGoodAsTwo() {
-        var called =
+        var labctlRun =
                 join(
                         Map.of(),
                         "-name=n3",
@@ -132,22 +132,22 @@ class JoinCommandTest {
                         "-logtostderr",
                         "-v=2",
                         "-o=flags");
-        assertThat(called.exitCode()).as(called.err()).isZero();
-        assertThat(called.out())
+        assertThat(labctlRun.exitCode()).as(labctlRun.err()).isZero();
+        assertThat(labctlRun.out())
                 .isEqualTo(
                         "-initial-cluster-state=new -discovery=%s".formatted(token)
                                 + " -initial-advertise-peer-urls=http://127.2.46.3:2380 -name=n3"
                                 + " -data-dir=%s\n".formatted(folder.resolve("n3")));
-        assertThat(called.err()).contains("new: 0 listed of 3");
+        assertThat(labctlRun.err()).contains("new: 0 listed of 3");
         assertThat(folder.resolve("n3")).doesNotExist();
     }
 
     @Test
     void aServiceOutOfReachIsNamedAndNothingIsPrinted() {
-        var called = join(environment(), "--discovery=http://127.2.46.99:1/token");
-        assertThat(called.exitCode()).isEqualTo(4);
-        assertThat(called.out()).isEmpty();
-        assertThat(called.err())
+        var labctlRun = join(environment(), "--discovery=http://127.2.46.99:1/token");
+        assertThat(labctlRun.exitCode()).isEqualTo(4);
+        assertThat(labctlRun.out()).isEmpty();
+        assertThat(labctlRun.err())
                 .contains("cluster join failed: discovery service http://127.2.46.99:1/token: ")
                 .contains("connection refused");
     }
@@ -162,10 +162,10 @@ class JoinCommandTest {
     private void assertRefused(String variable, String value, String why) {
         var environment = new HashMap<>(environment());
         environment.put(variable, value);
-        var called = join(environment);
-        assertThat(called.exitCode()).as(variable).isEqualTo(1);
-        assertThat(called.err()).as(variable).contains(why);
-        assertThat(called.out()).as(variable).isEmpty();
+        var labctlRun = join(environment);
+        assertThat(labctlRun.exitCode()).as(variable).isEqualTo(1);
+        assertThat(labctlRun.err()).as(variable).contains(why);
+        assertThat(labctlRun.out()).as(variable).isEmpty();
     }
 
     private Map<String, String> environment() {
@@ -179,9 +179,9 @@ class JoinCommandTest {
                 "ELASTIC_ETCD_CLIENT_PORT", "2379");
     }
 
-    private Called join(Map<String, String> environment, String... more) {
-        var words = new java.util.ArrayList<>(java.util.List.of("join"));
-        words.addAll(java.util.List.of(more));
-        return Called.labctl(folder, driver, environment, words.toArray(String[]::new));
+    private LabctlRun join(Map<String, String> environment, String... more) {
+        var args = new java.util.ArrayList<>(java.util.List.of("join"));
+        args.addAll(java.util.List.of(more));
+        return LabctlRun.labctl(folder, driver, environment, args.toArray(String[]::new));
     }
 }

@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 class QuorumCommandTest {
@@ -23,18 +23,18 @@ class QuorumCommandTest {
         driver.close();
     }
 
-    private Called quorum(String... words) {
-        var all = new String[words.length + 1];
+    private LabctlRun quorum(String... args) {
+        var all = new String[args.length + 1];
         all[0] = "quorum";
-        System.arraycopy(words, 0, all, 1, words.length);
-        return Called.labctl(folder, driver, all);
+        System.arraycopy(args, 0, all, 1, args.length);
+        return LabctlRun.labctl(folder, driver, all);
     }
 
     @Test
     void anUnsafeAdditionIsExplained() {
-        var called = quorum("--members", "5", "--down", "2", "--add", "1");
-        assertThat(called.exitCode()).isEqualTo(2);
-        assertThat(called.out())
+        var labctlRun = quorum("--members", "5", "--down", "2", "--add", "1");
+        assertThat(labctlRun.exitCode()).isEqualTo(2);
+        assertThat(labctlRun.out())
                 .contains("5 voters need 3 for a quorum; 3 are healthy: writes go on, 0 more")
                 .contains("add a voter: NOT safe.")
                 .contains("6 voters need 4; if it never starts 3 are healthy")
@@ -43,25 +43,25 @@ class QuorumCommandTest {
 
     @Test
     void programsGetTheVerdictAsJson() {
-        var called = quorum("--members", "5", "--down", "2", "--add", "1", "--json");
-        assertThat(called.exitCode()).isEqualTo(2);
-        assertThat(called.out())
+        var labctlRun = quorum("--members", "5", "--down", "2", "--add", "1", "--json");
+        assertThat(labctlRun.exitCode()).isEqualTo(2);
+        assertThat(labctlRun.out())
                 .startsWith("{\"lines\":[\"5 voters need 3 for a quorum;")
                 .endsWith("\"allowed\":false}\n");
     }
 
     @Test
     void replacingADeadMemberIsSafeInTheRightOrder() {
-        var called = quorum("--members", "3", "--down", "1", "--remove-dead", "1", "--add", "1");
-        assertThat(called.exitCode()).isZero();
-        assertThat(called.out()).contains("remove a dead member: safe.", "add a voter: safe.");
+        var labctlRun = quorum("--members", "3", "--down", "1", "--remove-dead", "1", "--add", "1");
+        assertThat(labctlRun.exitCode()).isZero();
+        assertThat(labctlRun.out()).contains("remove a dead member: safe.", "add a voter: safe.");
     }
 
     @Test
     void oneBecomesTwoWithAWarning() {
-        var called = quorum("--members", "1", "--add", "1");
-        assertThat(called.exitCode()).isZero();
-        assertThat(called.out()).contains("warning: one member becomes two: writes stop");
+        var labctlRun = quorum("--members", "1", "--add", "1");
+        assertThat(labctlRun.exitCode()).isZero();
+        assertThat(labctlRun.out()).contains("warning: one member becomes two: writes stop");
     }
 
     @Test
@@ -71,10 +71,10 @@ class QuorumCommandTest {
         assertThat(quorum().err()).contains("--members");
     }
 
-    private Called whatIf(String... words) {
+    private LabctlRun whatIf(String... args) {
         var all = new ArrayList<>(List.of("what-if"));
-        all.addAll(List.of(words));
-        return Called.labctl(folder, driver, all.toArray(String[]::new));
+        all.addAll(List.of(args));
+        return LabctlRun.labctl(folder, driver, all.toArray(String[]::new));
     }
 
     @Test
@@ -90,7 +90,7 @@ class QuorumCommandTest {
                   - { name: turtle2, local: 127.2.64.3, vm: 10.0.0.3 }
                   - { name: turtle3, local: 127.2.64.4, vm: 10.0.0.4 }
                 """);
-        assertThat(Called.labctl(folder, driver, "up").exitCode()).isZero();
+        assertThat(LabctlRun.labctl(folder, driver, "up").exitCode()).isZero();
         assertThat(whatIf("kill", "turtle2", "turtle2").out()).startsWith("kill turtle2: safe.");
         var one = whatIf("kill", "turtle2");
         assertThat(one.exitCode()).as(one.err()).isZero();

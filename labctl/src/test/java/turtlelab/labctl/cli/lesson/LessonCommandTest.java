@@ -11,14 +11,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.classroom.lesson.progress.Progress;
+import turtlelab.classroom.lesson.progress.LessonProgress;
 import turtlelab.labctl.cli.open.ExitCodes;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lab.Programs;
+import turtlelab.labctl.lab.ProgramLocator;
 import turtlelab.labctl.lab.commands.CommandLog;
-import turtlelab.labctl.lesson.Desk;
-import turtlelab.labctl.lesson.Tutor;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.lesson.LessonChecker;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -59,18 +59,18 @@ class LessonCommandTest {
                 lesson.resolve("text.md"), "# kill\nKill {turtle3}.\n# back\nBring it.\n");
     }
 
-    private Called labctl(String line) {
-        return Called.labctl(folder, driver, line.split(" ", -1));
+    private LabctlRun labctl(String line) {
+        return LabctlRun.labctl(folder, driver, line.split(" ", -1));
     }
 
     private String done(String line) {
-        var called = labctl(line);
-        assertThat(called.exitCode()).as(called.out() + called.err()).isZero();
-        return called.out();
+        var labctlRun = labctl(line);
+        assertThat(labctlRun.exitCode()).as(labctlRun.out() + labctlRun.err()).isZero();
+        return labctlRun.out();
     }
 
-    private Desk desk() {
-        return new Desk(new LabFolder(folder.resolve(".lab")));
+    private ProgressStore store() {
+        return new ProgressStore(new LabFolder(folder.resolve(".lab")));
     }
 
     @Test
@@ -85,8 +85,8 @@ class LessonCommandTest {
         assertThat(red.out()).contains("small, step 1 of 2", "Kill it.").doesNotContain("It runs.");
         assertThat(labctl("lesson check --all").out()).contains("It runs.");
         assertThat(done("lesson hint")).contains("First.").doesNotContain("Second.");
-        assertThat(desk().progress().orElseThrow())
-                .extracting(Progress::attempts, Progress::failedInARow, Progress::hints)
+        assertThat(store().progress().orElseThrow())
+                .extracting(LessonProgress::attempts, LessonProgress::failedInARow, LessonProgress::hints)
                 .containsExactly(2, 2, 1);
 
         done("kill turtle3");
@@ -139,7 +139,7 @@ class LessonCommandTest {
     }
 
     @Test
-    void aMistakeIsToldBeforeAnythingIsMade() throws IOException {
+    void anInvalidLessonIsReportedBeforeAnythingIsCreated() throws IOException {
         write("course/01-small", RULES.replace("running: 2", "runing: 2"));
         var refused = labctl("lesson start course");
         assertThat(refused.exitCode()).isEqualTo(ExitCodes.USAGE);
@@ -150,7 +150,7 @@ class LessonCommandTest {
 
     @Test
     void theTeachersNoticeIsShownAsTextUntilTheLearnerGoesOn() {
-        desk().setNotice("Lunch\033[2J" + Desk.BETWEEN_NOTICES + "Back at one");
+        store().setNotice("Lunch\033[2J" + ProgressStore.NOTICE_SEPARATOR + "Back at one");
         assertThat(done("lesson"))
                 .startsWith("Your teacher says: Lunch [2J\nYour teacher says: Back at one\n");
         done("lesson start course");
@@ -161,10 +161,10 @@ class LessonCommandTest {
     void aStepThatNeedsAnEtcdIsReadWhereThereIsNone() throws Exception {
         done("lesson start course");
         var lab = new LabFolder(folder.resolve(".lab"));
-        var tutor = new Tutor(lab, Optional::empty, new Programs(Optional.empty(), List.of()));
-        var sitting = tutor.look().orElseThrow();
-        assertThat(sitting.isRecorded()).isTrue();
-        assertThat(sitting.event(Optional.empty()).unmet()).isEmpty();
+        var lessonChecker = new LessonChecker(lab, Optional::empty, new ProgramLocator(Optional.empty(), List.of()));
+        var state = lessonChecker.check().orElseThrow();
+        assertThat(state.isRecorded()).isTrue();
+        assertThat(state.event(Optional.empty()).unmet()).isEmpty();
     }
 
     @Test
@@ -176,11 +176,11 @@ class LessonCommandTest {
     }
 
     @Test
-    void commandsAreNotedOnlyForWhoAsksAndWithoutPasswords() {
+    void commandsAreRecordedOnlyOnRequestAndWithoutPasswords() {
         var log = new CommandLog(new LabFolder(folder.resolve(".lab")), "test");
         done("down");
         assertThat(folder.resolve(".lab-commands")).doesNotExist();
-        log.switchOn();
+        log.enable();
         int exit = labctl("status --user root:secret").exitCode();
         assertThat(log.entries())
                 .singleElement()
@@ -191,7 +191,7 @@ class LessonCommandTest {
     @Test
     void aCommandIsNeverWrappedAndStandsAloneAsAnItem() {
         assertThat(
-                        new Paragraphs(20)
+                        new MarkdownWrapper(20)
                                 .of("Type **this** now: `labctl kill turtle1`.\n\n* `a b`\n* c"))
                 .containsExactly(
                         "Type this now:", "`labctl kill turtle1`.", "", "    a b", "  * c");

@@ -17,15 +17,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.classroom.room.message.RoomAddress;
-import turtlelab.classroom.room.roll.Roll;
-import turtlelab.classroom.room.roll.Row;
+import turtlelab.classroom.room.roll.RoomRoster;
+import turtlelab.classroom.room.roll.RosterRow;
 import turtlelab.classroom.room.teacher.RoomServer;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
 import turtlelab.labctl.cli.Labctl;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lesson.Desk;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 /**
@@ -34,22 +34,22 @@ import turtlelab.labctl.stage.RecordingDriver;
 @Timeout(120)
 class RoomCommandTest {
     @TempDir Path home;
-    private Messenger messenger;
-    private Roll roll;
+    private RoomAgent roomAgent;
+    private RoomRoster roomRoster;
     private RoomServer server;
 
     @BeforeEach
     void open() throws IOException {
         Files.writeString(home.resolve("lab.yaml"), "");
-        messenger = new Messenger(seat());
-        var room = new Messenger(new LabFolder(home.resolve(".lab"))).room();
-        roll = new Roll(room.store(), Map.of(), InstantSource.system(), new SecureRandom());
-        server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roll, room, Clock.SYSTEM);
+        roomAgent = new RoomAgent(seat());
+        var room = new RoomAgent(new LabFolder(home.resolve(".lab"))).room();
+        roomRoster = new RoomRoster(room.store(), Map.of(), InstantSource.system(), new SecureRandom());
+        server = RoomServer.open(RoomAddress.parse("127.2.80.2:0"), roomRoster, room, Clock.SYSTEM);
     }
 
     @AfterEach
     void close() {
-        messenger.end();
+        roomAgent.stop();
         server.close();
     }
 
@@ -57,10 +57,10 @@ class RoomCommandTest {
         return new LabFolder(home.resolve(".lab-7"));
     }
 
-    private Called labctl(String line) {
-        var words = line.replace("ROOM", server.address().toString()).replace("CODE", roll.code());
+    private LabctlRun labctl(String line) {
+        var words = line.replace("ROOM", server.address().toString()).replace("CODE", roomRoster.code());
         try (var driver = new RecordingDriver()) {
-            return Called.labctl(home, driver, words.split(" ", -1));
+            return LabctlRun.labctl(home, driver, words.split(" ", -1));
         }
     }
 
@@ -78,19 +78,19 @@ class RoomCommandTest {
         assertThat(labctl("room show").out()).contains("idle, hand", ": Who leads?");
 
         assertThat(labctl("room say --to 1 Nobody yet.").out()).contains("Sent to seat 1.");
-        await(() -> new Desk(seat()).notice().isPresent());
+        await(() -> new ProgressStore(seat()).notice().isPresent());
         assertThat(labctl("room --seat 7").out()).contains("Nobody yet.");
 
         var session = Labctl.session(Map.of("LAB_ROSTER", home.toString()), home);
         assertThat(new Labctl(session).call(session, List.of("down", "--seat=7"))).isZero();
-        assertThat(messenger.isRunning()).as("after the down of another verb").isTrue();
+        assertThat(roomAgent.isRunning()).as("after the down of another verb").isTrue();
         assertThat(labctl("down --seat 7").exitCode()).isZero();
-        assertThat(messenger.isRunning()).isFalse();
-        assertThat(messenger.seat().membership()).isPresent();
+        assertThat(roomAgent.isRunning()).isFalse();
+        assertThat(roomAgent.seat().membership()).isPresent();
 
         assertThat(labctl("room leave Bye. --seat 7").exitCode()).isZero();
         assertThat(home.resolve(".lab-7-room")).doesNotExist();
-        assertThat(roll.rows()).extracting(Row::remark).containsExactly("has left: Bye.");
+        assertThat(roomRoster.rows()).extracting(RosterRow::remark).containsExactly("has left: Bye.");
         server.close();
         assertThat(labctl("room show --csv").out()).endsWith("\r\n1,Ada,,0,0,0,0\r\n");
     }
@@ -99,12 +99,12 @@ class RoomCommandTest {
     void showPrintsTheMessagesAndSendsNone() {
         var shown = labctl("room join ROOM --code CODE --show --seat 7");
         assertThat(shown.out()).contains("/seat/join {\"code\":", "/seat/at {\"lesson\":\"\"");
-        assertThat(roll.rows()).isEmpty();
+        assertThat(roomRoster.rows()).isEmpty();
         assertThat(home.resolve(".lab-7-room")).doesNotExist();
     }
 
     @Test
-    void mistakesAreToldInOneSentence() {
+    void errorsAreReportedInOneSentence() {
         refused("room join ROOM --code A", 2, "not the room's code");
         refused("room join 192.0.2.1 --code A --show", 2, "not a local network address");
         refused("room serve --listen 0.0.0.0", 1, "name one address");
@@ -117,8 +117,8 @@ class RoomCommandTest {
     }
 
     private void refused(String line, int exitCode, String why) {
-        var called = labctl(line);
-        assertThat(called.err()).contains(why).hasLineCount(1);
-        assertThat(called.exitCode()).as(line).isEqualTo(exitCode);
+        var labctlRun = labctl(line);
+        assertThat(labctlRun.err()).contains(why).hasLineCount(1);
+        assertThat(labctlRun.exitCode()).as(line).isEqualTo(exitCode);
     }
 }

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.motion.Pace;
+import turtlelab.join.motion.ClockSpeed;
 import turtlelab.labctl.lab.LabFolder;
-import turtlelab.labctl.lab.Lodge;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.lab.FaultDaemonProcess;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -26,23 +26,23 @@ class TimeCommandTest {
     @AutoClose private final RecordingDriver driver = new RecordingDriver();
 
     @BeforeEach
-    void raise() throws IOException {
+    void createLab() throws IOException {
         TestLabs.writeFile(folder, 125, 1);
         assertThat(labctl("up").exitCode()).isZero();
     }
 
-    private Called labctl(String line) {
-        return Called.labctl(folder, driver, line.split(" ", -1));
+    private LabctlRun labctl(String line) {
+        return LabctlRun.labctl(folder, driver, line.split(" ", -1));
     }
 
-    private void slow(Pace pace) throws IOException {
-        var lodge = new Lodge(new LabFolder(folder.resolve(".lab")));
-        Files.createDirectories(lodge.path());
-        lodge.clock().set(pace, Duration.ZERO);
+    private void slow(ClockSpeed clockSpeed) throws IOException {
+        var daemonProcess = new FaultDaemonProcess(new LabFolder(folder.resolve(".lab")));
+        Files.createDirectories(daemonProcess.path());
+        daemonProcess.clock().set(clockSpeed, Duration.ZERO);
     }
 
     @Test
-    void whatCannotBeDoneIsRefusedWithItsCure() {
+    void invalidRequestsAreRefusedWithTheFix() {
         assertRefused("time tenth", 2, "Only turtled can be slowed down");
         assertRefused("time next", 2, "run `labctl time manual`");
         assertRefused("time go", 2, "run `labctl time manual`");
@@ -57,7 +57,7 @@ class TimeCommandTest {
     @Test
     void aSlowedLabSaysSoAndIsNeitherMeasuredNorGivenMembers() throws IOException {
         assertThat(labctl("status").out()).doesNotContain("Time");
-        slow(Pace.HUNDREDTH);
+        slow(ClockSpeed.HUNDREDTH);
         assertThat(labctl("status").out()).contains("Time runs at a hundredth");
         assertThat(labctl("status --json").out()).contains("\"time\" : \"hundredth\"");
         for (var verb :
@@ -66,9 +66,9 @@ class TimeCommandTest {
         }
     }
 
-    private void assertRefused(String line, int exitCode, String words) {
-        var called = labctl(line);
-        assertThat(called.err()).as(line).contains(words);
-        assertThat(called.exitCode()).as(line).isEqualTo(exitCode);
+    private void assertRefused(String line, int exitCode, String message) {
+        var labctlRun = labctl(line);
+        assertThat(labctlRun.err()).as(line).contains(message);
+        assertThat(labctlRun.exitCode()).as(line).isEqualTo(exitCode);
     }
 }

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 import turtlelab.labctl.stage.TestLabs;
 
@@ -23,8 +23,8 @@ class ConfigCommandTest {
         TestLabs.writeFile(folder, 83, 3);
     }
 
-    private Called labctl(String... words) {
-        return Called.labctl(folder, driver, words);
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
     }
 
     @Test

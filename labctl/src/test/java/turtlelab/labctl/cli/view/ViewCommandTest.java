@@ -12,15 +12,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.base.Clock;
 import turtlelab.labctl.cli.open.ExitCodes;
-import turtlelab.labctl.stage.Called;
+import turtlelab.labctl.stage.LabctlRun;
 import turtlelab.labctl.stage.RecordingDriver;
 
 class ViewCommandTest {
     @TempDir Path folder;
 
-    private Called view(String line) {
+    private LabctlRun view(String line) {
         var words = ("view " + line).split(" ", -1);
-        return Called.labctl(folder, new RecordingDriver(), Clock.SYSTEM, words);
+        return LabctlRun.labctl(folder, new RecordingDriver(), Clock.SYSTEM, words);
     }
 
     @Test
@@ -47,16 +47,16 @@ class ViewCommandTest {
         "--json --port 1, choose one",
         "--port 70000, 65535"
     })
-    void optionsThatMakeNoSenseAreRefused(String options, String cure) {
+    void optionsThatMakeNoSenseAreRefused(String options, String fix) {
         var view = view(options);
 
         assertThat(view.exitCode()).isEqualTo(ExitCodes.USAGE);
-        assertThat(view.err()).contains(cure);
+        assertThat(view.err()).contains(fix);
     }
 
     @Test
-    void aKeyCannotSteerTheTerminal() {
-        assertThat(TerminalView.visible("a\033[2J\n" + Character.toString(0x202e) + "ü"))
+    void controlCharactersInKeysAreEscaped() {
+        assertThat(TerminalView.escape("a\033[2J\n" + Character.toString(0x202e) + "ü"))
                 .isEqualTo("a\\u001b[2J\\u000a\\u202eü");
     }
 }

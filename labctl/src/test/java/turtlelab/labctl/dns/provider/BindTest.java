@@ -16,8 +16,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.xbill.DNS.TSIG;
 import turtlelab.join.base.Clock;
 import turtlelab.join.base.Deadline;
-import turtlelab.join.srv.DnsFailure;
-import turtlelab.join.srv.DnsJava;
+import turtlelab.join.srv.DnsLookupException;
+import turtlelab.join.srv.DnsJavaResolver;
 import turtlelab.labctl.dns.NodeRecords;
 import turtlelab.labctl.lab.Ports;
 
@@ -75,31 +75,31 @@ class BindTest {
                         .redirectErrorStream(true)
                         .redirectOutput(folder.resolve("named.log").toFile())
                         .start();
-        boolean answers =
+        boolean responds =
                 Deadline.in(Duration.ofSeconds(30), Clock.SYSTEM)
-                        .await(Duration.ofMillis(100), this::answers);
-        assertThat(answers).as(Files.readString(folder.resolve("named.log"))).isTrue();
+                        .await(Duration.ofMillis(100), this::responds);
+        assertThat(responds).as(Files.readString(folder.resolve("named.log"))).isTrue();
     }
 
-    private boolean answers() {
+    private boolean responds() {
         try {
             return !dns().addresses("ns.lab.test").isEmpty();
-        } catch (DnsFailure _) {
+        } catch (DnsLookupException _) {
             return false;
         }
     }
 
-    private static DnsJava dns() {
-        return DnsJava.at(SERVER, Optional.empty(), Duration.ofSeconds(1));
+    private static DnsJavaResolver dns() {
+        return DnsJavaResolver.at(SERVER, Optional.empty(), Duration.ofSeconds(1));
     }
 
     @Test
-    void bindTakesOurUpdatesAndGivesThemBack() throws Exception {
+    void bindAcceptsUpdatesAndReturnsTheRecords() throws Exception {
         assumeTrue(Files.isExecutable(NAMED), "skipped: no /usr/sbin/named (apt install bind9)");
         start();
         var key = new TSIG(TSIG.HMAC_SHA256, "lab", SECRET);
         var zone = NodeRecords.name("lab.test");
-        var bind = new Updates(SERVER, zone, Optional.of(key));
+        var bind = new Rfc2136Provider(SERVER, zone, Optional.of(key));
         var records = new NodeRecords("lab.test", Ports.STANDARD, 5);
         bind.add(records.of("n1", "127.0.0.2"));
         bind.add(records.of("n2", "127.0.0.3"));
@@ -109,7 +109,7 @@ class BindTest {
         assertThat(dns().targets("etcd-client", "lab.test"))
                 .singleElement()
                 .satisfies(target -> assertThat(target.host()).isEqualTo("n2.lab.test"));
-        var unsigned = new Updates(SERVER, zone, Optional.empty());
+        var unsigned = new Rfc2136Provider(SERVER, zone, Optional.empty());
         assertThat(
                         org.assertj.core.api.Assertions.catchThrowable(
                                 () -> unsigned.add(records.of("n3", "127.0.0.4"))))

@@ -30,15 +30,15 @@ import org.xbill.DNS.Section;
 import org.xbill.DNS.SimpleResolver;
 import org.xbill.DNS.Type;
 import org.xbill.DNS.Update;
-import turtlelab.join.base.HandClock;
-import turtlelab.join.srv.DnsFailure;
-import turtlelab.join.srv.DnsJava;
-import turtlelab.labctl.dns.AwaitRecords;
+import turtlelab.join.base.RecordingClock;
+import turtlelab.join.srv.DnsLookupException;
+import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.labctl.dns.DnsReadinessCheck;
 import turtlelab.labctl.dns.NodeRecords;
-import turtlelab.labctl.dns.provider.Updates;
-import turtlelab.labctl.fault.kind.Cast;
-import turtlelab.labctl.fault.kind.Climate;
-import turtlelab.labctl.fault.kind.Wish;
+import turtlelab.labctl.dns.provider.Rfc2136Provider;
+import turtlelab.labctl.fault.kind.TargetResolver;
+import turtlelab.labctl.fault.kind.EffectiveFaults;
+import turtlelab.labctl.fault.kind.FaultSpec;
 import turtlelab.labctl.lab.Ports;
 
 class DnsServerTest {
@@ -46,14 +46,14 @@ class DnsServerTest {
     private static final Name ZONE = NodeRecords.name("lab.test");
     private static final InetSocketAddress ADDRESS = new InetSocketAddress("127.2.31.1", 0);
 
-    private final HandClock time = new HandClock();
-    private final Zone zone = new Zone(ZONE, 7, time);
+    private final RecordingClock time = new RecordingClock();
+    private final DnsZone zone = new DnsZone(ZONE, 7, time);
     private final NodeRecords records = new NodeRecords("lab.test", Ports.STANDARD, 5);
     private DnsServer server;
 
     @BeforeEach
     void open() {
-        server = DnsServer.open(ADDRESS, zone, Misbehaviour.NONE, time);
+        server = DnsServer.open(ADDRESS, zone, DnsFaults.NONE, time);
     }
 
     @AfterEach
@@ -61,16 +61,16 @@ class DnsServerTest {
         server.close();
     }
 
-    private void reopen(Misbehaviour misbehaviour) {
+    private void reopen(DnsFaults faults) {
         server.close();
-        server = DnsServer.open(ADDRESS, zone, misbehaviour, time);
+        server = DnsServer.open(ADDRESS, zone, faults, time);
     }
 
-    private Message ask(String name, int type) throws IOException {
-        return ask(name, type, false);
+    private Message query(String name, int type) throws IOException {
+        return query(name, type, false);
     }
 
-    private Message ask(String name, int type, boolean tcp) throws IOException {
+    private Message query(String name, int type, boolean tcp) throws IOException {
         var resolver = new SimpleResolver(server.address());
         resolver.setTCP(tcp);
         resolver.setIgnoreTruncation(true);
@@ -83,7 +83,7 @@ class DnsServerTest {
     void servicesComeWithTheirAddresses() throws IOException {
         zone.add(records.of("n1", "127.0.0.2"));
         zone.add(records.of("n2", "127.0.0.3"));
-        var answer = ask("_etcd-server._tcp.lab.test", Type.SRV);
+        var answer = query("_etcd-server._tcp.lab.test", Type.SRV);
         assertThat(answer.getHeader().getFlag(Flags.AA)).isTrue();
         assertThat(answer.getSection(Section.ANSWER).stream().map(Record::rdataToString))
                 .containsExactly("0 0 2380 n1.lab.test.", "0 0 2380 n2.lab.test.");
@@ -91,30 +91,30 @@ class DnsServerTest {
     }
 
     @Test
-    void whatIsMissingIsDeniedWithTheTimeToRememberIt() throws IOException {
+    void aNegativeResponseCarriesItsCacheTtl() throws IOException {
         zone.add(records.of("n1", "127.0.0.2"));
-        var missing = ask("n9.lab.test", Type.A);
+        var missing = query("n9.lab.test", Type.A);
         assertThat(missing.getRcode()).isEqualTo(Rcode.NXDOMAIN);
         assertThat(missing.getSection(Section.AUTHORITY).toString()).contains("SOA", " 7]");
-        var otherType = ask("n1.lab.test", Type.AAAA);
+        var otherType = query("n1.lab.test", Type.AAAA);
         assertThat(otherType.getRcode()).isEqualTo(Rcode.NOERROR);
         assertThat(otherType.getSection(Section.ANSWER)).isEmpty();
         assertThat(otherType.getSection(Section.AUTHORITY)).hasSize(1);
-        assertThat(ask("_tcp.lab.test", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
-        assertThat(ask("example.com", Type.A).getRcode()).isEqualTo(Rcode.REFUSED);
+        assertThat(query("_tcp.lab.test", Type.A).getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(query("example.com", Type.A).getRcode()).isEqualTo(Rcode.REFUSED);
     }
 
     @Test
-    void theHeadOfTheZoneIsThere() throws IOException {
-        assertThat(ask("lab.test", Type.SOA).getSection(Section.ANSWER)).hasSize(1);
-        assertThat(ask("lab.test", Type.NS).getSection(Section.ANSWER)).hasSize(1);
+    void theZoneHasItsApexRecords() throws IOException {
+        assertThat(query("lab.test", Type.SOA).getSection(Section.ANSWER)).hasSize(1);
+        assertThat(query("lab.test", Type.NS).getSection(Section.ANSWER)).hasSize(1);
     }
 
     /**
  * Otherwise a TCP client would keep using a server that was closed.
  */
     @Test
-    void aConversationEndsWithTheServer() throws IOException {
+    void closingTheServerClosesItsConnections() throws IOException {
         zone.add(records.of("n1", "127.0.0.2"));
         var name = NodeRecords.name("n1.lab.test");
         var wire = Message.newQuery(Record.newRecord(name, Type.A, DClass.IN)).toWire();
@@ -132,31 +132,31 @@ class DnsServerTest {
     }
 
     @Test
-    void whatDoesNotFitComesByTcp() throws IOException {
+    void anOversizedResponseFallsBackToTcp() throws IOException {
         for (int i = 0; i < 60; i++) {
             zone.add(records.of("node-number-" + i, "127.0.1." + i));
         }
-        var datagram = ask("_etcd-server._tcp.lab.test", Type.SRV);
+        var datagram = query("_etcd-server._tcp.lab.test", Type.SRV);
         assertThat(datagram.getHeader().getFlag(Flags.TC)).isTrue();
-        var whole = ask("_etcd-server._tcp.lab.test", Type.SRV, true);
+        var whole = query("_etcd-server._tcp.lab.test", Type.SRV, true);
         assertThat(whole.getSection(Section.ANSWER)).hasSize(60);
     }
 
     @Test
-    void oneClientSeesOldNewsAndTheOthersDoNot() throws DnsFailure {
+    void oneClientSeesStaleRecordsAndTheOthersDoNot() throws DnsLookupException {
         reopen(
-                new Misbehaviour(
+                new DnsFaults(
                         Duration.ZERO,
                         Map.of("127.2.31.9", Duration.ofSeconds(10)),
                         0,
                         Duration.ZERO));
         time.pause(Duration.ofMinutes(1));
         zone.add(records.of("n1", "127.0.0.2"));
-        var stale = DnsJava.at(server.address(), Optional.of("127.2.31.9"), Duration.ofSeconds(2));
-        var fresh = DnsJava.at(server.address(), Optional.of("127.2.31.8"), Duration.ofSeconds(2));
+        var stale = DnsJavaResolver.at(server.address(), Optional.of("127.2.31.9"), Duration.ofSeconds(2));
+        var fresh = DnsJavaResolver.at(server.address(), Optional.of("127.2.31.8"), Duration.ofSeconds(2));
         assertThat(fresh.addresses("n1.lab.test")).containsExactly("127.0.0.2");
         assertThatThrownBy(() -> stale.addresses("n1.lab.test"))
-                .isInstanceOf(DnsFailure.class)
+                .isInstanceOf(DnsLookupException.class)
                 .hasMessageContaining("no such host");
         time.pause(Duration.ofSeconds(11));
         assertThat(stale.addresses("n1.lab.test")).containsExactly("127.0.0.2");
@@ -164,50 +164,50 @@ class DnsServerTest {
 
     @Test
     void droppedRequestsAreNotAnswered() {
-        reopen(new Misbehaviour(Duration.ZERO, Map.of(), 1, Duration.ZERO));
-        assertThatThrownBy(() -> ask("lab.test", Type.SOA)).isInstanceOf(IOException.class);
+        reopen(new DnsFaults(Duration.ZERO, Map.of(), 1, Duration.ZERO));
+        assertThatThrownBy(() -> query("lab.test", Type.SOA)).isInstanceOf(IOException.class);
     }
 
     @Test
-    void slowAnswersComeByEitherWayAfterTheirTime() throws IOException {
+    void latencyAppliesToBothUdpAndTcp() throws IOException {
         var late = Duration.ofSeconds(3);
-        reopen(new Misbehaviour(Duration.ZERO, Map.of(), 0, late));
+        reopen(new DnsFaults(Duration.ZERO, Map.of(), 0, late));
         for (var tcp : List.of(false, true)) {
             var before = time.nanos();
-            assertThat(ask("lab.test", Type.SOA, tcp).getSection(Section.ANSWER)).hasSize(1);
+            assertThat(query("lab.test", Type.SOA, tcp).getSection(Section.ANSWER)).hasSize(1);
             assertThat(time.nanos() - before).as("tcp: %s", tcp).isEqualTo(late.toNanos());
         }
     }
 
     @Test
-    void aClusterWithTlsAndANameOfItsOwnHasServicesOfItsOwn() throws IOException {
+    void tlsAndASuffixChangeTheServiceNames() throws IOException {
         var services = new NodeRecords.Services("blue", true);
         zone.add(new NodeRecords("lab.test", services, Ports.STANDARD, 5).of("n1", "127.0.0.2"));
         for (var name : List.of("_etcd-server-ssl-blue._tcp", "_etcd-client-ssl-blue._tcp")) {
-            assertThat(ask(name + ".lab.test", Type.SRV).getSection(Section.ANSWER)).hasSize(1);
+            assertThat(query(name + ".lab.test", Type.SRV).getSection(Section.ANSWER)).hasSize(1);
         }
-        var plain = ask("_etcd-server._tcp.lab.test", Type.SRV);
+        var plain = query("_etcd-server._tcp.lab.test", Type.SRV);
         assertThat(plain.getRcode()).isEqualTo(Rcode.NXDOMAIN);
     }
 
     @Test
-    void aMissSaysHowLongItMayBeRemembered() {
-        var dns = DnsJava.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
-        assertThat(dns.missRemembered("lab.test")).contains(Duration.ofSeconds(7));
+    void aMissReportsHowLongItMayBeCached() {
+        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(2));
+        assertThat(dns.negativeTtl("lab.test")).contains(Duration.ofSeconds(7));
         var missing =
-                new AwaitRecords("lab.test", 1, time).missing(new AwaitRecords.Observer("n1", dns));
+                new DnsReadinessCheck("lab.test", 1, time).missing(new DnsReadinessCheck.Observer("n1", dns));
         assertThat(missing)
                 .isNotEmpty()
                 .allMatch(line -> line.endsWith("(a miss may be cached for 7 s)"));
     }
 
     @Test
-    void aliasesThatGoRoundInCirclesAreNotFollowedForEver() throws IOException {
+    void aCnameLoopIsNotFollowedForever() throws IOException {
         zone.add(List.of(alias("a", "b"), alias("b", "a")));
-        var answer = ask("a.lab.test", Type.A);
+        var answer = query("a.lab.test", Type.A);
         assertThat(answer.getSection(Section.ANSWER)).allMatch(it -> it.getType() == Type.CNAME);
-        var dns = DnsJava.at(server.address(), Optional.empty(), Duration.ofSeconds(1));
-        assertThatThrownBy(() -> dns.addresses("a.lab.test")).isInstanceOf(DnsFailure.class);
+        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(1));
+        assertThatThrownBy(() -> dns.addresses("a.lab.test")).isInstanceOf(DnsLookupException.class);
     }
 
     private static Record alias(String from, String to) {
@@ -219,14 +219,14 @@ class DnsServerTest {
     }
 
     @Test
-    void updatesAreTakenAndTheirConditionsKept() throws IOException {
-        var updates = new Updates(server.address(), ZONE, Optional.empty());
-        updates.add(records.of("n1", "127.0.0.2"));
-        updates.add(records.of("n1", "127.0.0.2"));
-        updates.add(records.of("n2", "127.0.0.3"));
-        assertThat(updates.records()).hasSize(6);
-        updates.remove(records.of("n1", "127.0.0.2"));
-        assertThat(updates.records()).hasSize(3).allMatch(it -> it.toString().contains("n2"));
+    void updatesAreAppliedAndTheirPrerequisitesEnforced() throws IOException {
+        var provider = new Rfc2136Provider(server.address(), ZONE, Optional.empty());
+        provider.add(records.of("n1", "127.0.0.2"));
+        provider.add(records.of("n1", "127.0.0.2"));
+        provider.add(records.of("n2", "127.0.0.3"));
+        assertThat(provider.records()).hasSize(6);
+        provider.remove(records.of("n1", "127.0.0.2"));
+        assertThat(provider.records()).hasSize(3).allMatch(it -> it.toString().contains("n2"));
 
         var conditional = new Update(ZONE);
         conditional.absent(NodeRecords.name("n2.lab.test"));
@@ -236,11 +236,11 @@ class DnsServerTest {
         var elsewhere = new Update(NodeRecords.name("other.test"));
         elsewhere.add(records.of("n3", "127.0.0.4").getFirst());
         assertThat(resolver.send(elsewhere).getRcode()).isEqualTo(Rcode.NOTAUTH);
-        assertThat(updates.records()).hasSize(3);
+        assertThat(provider.records()).hasSize(3);
     }
 
     @Test
-    void garbageHarmsNobody() throws IOException {
+    void theServerSurvivesMalformedRequests() throws IOException {
         try (var socket = new DatagramSocket()) {
             for (var length : new int[] {0, 3, 11, 12, 40, 600}) {
                 var bytes = new byte[length];
@@ -253,18 +253,18 @@ class DnsServerTest {
                         InetAddress.getByName("127.2.31.1"), server.address().getPort())) {
             socket.getOutputStream().write(new byte[] {0, 4, 1, 2, 3, 4});
         }
-        assertThat(ask("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);
+        assertThat(query("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);
     }
 
     @Test
-    void whoAsksWithEdnsIsAnsweredWithItAndNobodyElse() throws IOException {
-        assertThat(askWithEdns(0).getOPT().getPayloadSize()).isEqualTo(1232);
-        assertThat(askWithEdns(0).getSection(Section.ANSWER)).hasSize(1);
-        assertThat(askWithEdns(-1).getOPT()).isNull();
-        assertThat(askWithEdns(1).getRcode()).isEqualTo(Rcode.BADVERS);
+    void onlyEdnsRequestsGetEdnsResponses() throws IOException {
+        assertThat(queryWithEdns(0).getOPT().getPayloadSize()).isEqualTo(1232);
+        assertThat(queryWithEdns(0).getSection(Section.ANSWER)).hasSize(1);
+        assertThat(queryWithEdns(-1).getOPT()).isNull();
+        assertThat(queryWithEdns(1).getRcode()).isEqualTo(Rcode.BADVERS);
     }
 
-    private Message askWithEdns(int version) throws IOException {
+    private Message queryWithEdns(int version) throws IOException {
         var query = Message.newQuery(Record.newRecord(ZONE, Type.SOA, DClass.IN));
         if (version >= 0) {
             query.addRecord(new OPTRecord(4096, 0, version), Section.ADDITIONAL);
@@ -275,9 +275,9 @@ class DnsServerTest {
     }
 
     @Test
-    void aHostWithOnlyAnIpv6AddressIsFound() throws DnsFailure {
+    void aHostWithOnlyAnIpv6AddressIsFound() throws DnsLookupException {
         zone.add(records.of("n1", "::1"));
-        var dns = DnsJava.at(server.address(), Optional.empty(), Duration.ofSeconds(5));
+        var dns = DnsJavaResolver.at(server.address(), Optional.empty(), Duration.ofSeconds(5));
         assertThat(dns.addresses("n1.lab.test"))
                 .containsExactly("0:0:0:0:0:0:0:1")
                 .isEqualTo(dns.addresses("::1"))
@@ -287,26 +287,26 @@ class DnsServerTest {
     @Test
     void theLabsFaultsMakeAnswersWrongSlowAndMissing() throws IOException {
         zone.add(records.of("n1", "127.0.0.2"));
-        reopen(under("dns-wrong"));
-        assertThat(ask("n1.lab.test", Type.A).toString())
+        reopen(faultsOf("dns-wrong"));
+        assertThat(query("n1.lab.test", Type.A).toString())
                 .contains("127.255.255.254")
                 .doesNotContain("127.0.0.2");
-        reopen(under("dns-slow 3s"));
-        assertThat(ask("n1.lab.test", Type.A).toString()).contains("127.0.0.2");
+        reopen(faultsOf("dns-slow 3s"));
+        assertThat(query("n1.lab.test", Type.A).toString()).contains("127.0.0.2");
         assertThat(time.pauses).containsExactly(Duration.ofSeconds(3));
-        reopen(under("dns-missing"));
-        assertThatThrownBy(() -> ask("n1.lab.test", Type.A)).isInstanceOf(IOException.class);
+        reopen(faultsOf("dns-missing"));
+        assertThatThrownBy(() -> query("n1.lab.test", Type.A)).isInstanceOf(IOException.class);
     }
 
-    private static Misbehaviour under(String fault) {
-        return Misbehaviour.NONE.under(
-                new Climate(List.of(new Cast(List.of()).fault(Wish.parse(fault), 1, 0)), 0));
+    private static DnsFaults faultsOf(String fault) {
+        return DnsFaults.NONE.combinedWith(
+                new EffectiveFaults(List.of(new TargetResolver(List.of()).fault(FaultSpec.parse(fault), 1, 0)), 0));
     }
 
     @Test
-    void aTransferThatBreaksOffIsToldInWords() {
-        reopen(new Misbehaviour(Duration.ZERO, Map.of(), 1, Duration.ZERO));
-        assertThatThrownBy(new Updates(server.address(), ZONE, Optional.empty())::records)
+    void anAbortedZoneTransferGivesAReadableError() {
+        reopen(new DnsFaults(Duration.ZERO, Map.of(), 1, Duration.ZERO));
+        assertThatThrownBy(new Rfc2136Provider(server.address(), ZONE, Optional.empty())::records)
                 .hasMessageContaining("(it ended too soon)");
     }
 
@@ -314,9 +314,9 @@ class DnsServerTest {
     void itsPortsAreFreeAsSoonAsItIsClosed() throws IOException {
         var address = server.address();
         for (int round = 0; round < 20; round++) {
-            assertThat(ask("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);
+            assertThat(query("lab.test", Type.SOA).getRcode()).isEqualTo(Rcode.NOERROR);
             server.close();
-            server = DnsServer.open(address, zone, Misbehaviour.NONE, time);
+            server = DnsServer.open(address, zone, DnsFaults.NONE, time);
         }
     }
 }

@@ -11,14 +11,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.labctl.fault.Kill;
+import turtlelab.labctl.fault.KillFault;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.lab.look.Health;
-import turtlelab.labctl.lab.look.Look;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.lab.look.NodeHealth;
+import turtlelab.labctl.lab.look.LabStatus;
 import turtlelab.labctl.lab.look.NodeReport;
-import turtlelab.labctl.render.Progress;
+import turtlelab.labctl.render.ProgressReporter;
 import turtlelab.labctl.stage.TestLabs;
 
 /**
@@ -26,16 +26,16 @@ import turtlelab.labctl.stage.TestLabs;
  */
 class EtcdLabTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir Path folder;
     private LiveLab lab;
 
     @BeforeEach
     void open() {
-        var programs = Programs.ofThisMachine(System.getenv());
+        var programLocator = ProgramLocator.ofThisMachine(System.getenv());
         assumeTrue(
-                programs.onPath("etcd").isPresent(),
+                programLocator.onPath("etcd").isPresent(),
                 "skipped: no etcd on the PATH (apt install etcd-server)");
         var state = new LabFolder(folder.resolve(".lab"));
         lab = LiveLab.on(TestLabs.threeTurtles(11).withNodes(1), state);
@@ -44,24 +44,24 @@ class EtcdLabTest {
     @AfterEach
     void down() throws InterruptedException {
         if (lab != null) {
-            new Down(lab, Progress.silent(), Duration.ofSeconds(5)).run();
+            new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
             assertThat(Files.exists(folder.resolve(".lab"))).isFalse();
         }
     }
 
     @Test
-    void aLabIsRaisedGrownBrokenAndHealed() throws InterruptedException {
-        new Up(lab, Progress.silent(), LIMIT).run();
-        assertThat(Look.at(lab).leader()).isPresent();
-        var second = new Add(lab, Progress.silent(), Add.Manner.learnerFirst(LIMIT)).run("turtle2");
-        assertThat(Look.at(lab).allHealthy()).isTrue();
+    void aLabIsCreatedGrownBrokenAndHealed() throws InterruptedException {
+        new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
+        assertThat(LabStatus.probe(lab).leader()).isPresent();
+        var second = new AddNodeAction(lab, ProgressReporter.silent(), AddNodeAction.Options.learnerFirst(TIMEOUT)).run("turtle2");
+        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
 
-        var kill = new Kill(lab, second);
-        kill.strike();
-        assertThat(Look.at(lab).reports())
+        var kill = new KillFault(lab, second);
+        kill.inject();
+        assertThat(LabStatus.probe(lab).reports())
                 .extracting(NodeReport::health)
-                .containsExactly(Health.UNHEALTHY, Health.STOPPED);
-        new Start(lab, Progress.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
-        assertThat(Look.at(lab).allHealthy()).isTrue();
+                .containsExactly(NodeHealth.UNHEALTHY, NodeHealth.STOPPED);
+        new StartAction(lab, ProgressReporter.silent(), Duration.ofMinutes(1)).run(List.of(kill.node()));
+        assertThat(LabStatus.probe(lab).allHealthy()).isTrue();
     }
 }

@@ -9,9 +9,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.labctl.lab.LabFolder;
 import turtlelab.labctl.lab.LiveLab;
-import turtlelab.labctl.lab.Programs;
-import turtlelab.labctl.render.Progress;
-import turtlelab.labctl.setting.Settings;
+import turtlelab.labctl.lab.ProgramLocator;
+import turtlelab.labctl.render.ProgressReporter;
+import turtlelab.labctl.setting.LabSettings;
 import turtlelab.labctl.stage.TestLabs;
 
 /**
@@ -19,25 +19,25 @@ import turtlelab.labctl.stage.TestLabs;
  */
 class EtcdSettingsTest {
 
-    private static final Duration LIMIT = Duration.ofSeconds(60);
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
     @TempDir Path folder;
 
     @Test
-    void itStartsWithThem() throws InterruptedException {
+    void etcdStartsWithTheLabSettings() throws InterruptedException {
         assumeTrue(
-                Programs.ofThisMachine(System.getenv()).onPath("etcd").isPresent(),
+                ProgramLocator.ofThisMachine(System.getenv()).onPath("etcd").isPresent(),
                 "skipped: no etcd on the PATH (apt install etcd-server)");
         var one = TestLabs.threeTurtles(86).withNodes(1);
-        var settings = Settings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
+        var settings = LabSettings.NONE.with("quota-backend-bytes", "16M").with("log-level", "debug");
         var state = new LabFolder(folder.resolve(".lab"));
         var lab = LiveLab.on(one.withSettings(settings), state);
         try {
-            new Up(lab, Progress.silent(), LIMIT).run();
+            new UpAction(lab, ProgressReporter.silent(), TIMEOUT).run();
             assertThat(String.join("\n", lab.lastLogLines(one.nodes().getFirst(), 10_000)))
                     .contains("\"level\":\"debug\"", "\"quota-size-bytes\":16777216");
         } finally {
-            new Down(lab, Progress.silent(), Duration.ofSeconds(5)).run();
+            new DownAction(lab, ProgressReporter.silent(), Duration.ofSeconds(5)).run();
         }
     }
 }

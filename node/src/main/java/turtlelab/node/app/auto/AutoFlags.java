@@ -12,37 +12,37 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.auto.Board;
-import turtlelab.join.auto.Chooser;
+import turtlelab.join.auto.AutoClusterState;
+import turtlelab.join.auto.MemberChooser;
 import turtlelab.join.auto.IdealSize;
-import turtlelab.join.auto.Pace;
-import turtlelab.join.cluster.PlainText;
+import turtlelab.join.auto.ReconcilePolicy;
+import turtlelab.join.cluster.MemberHttp;
 import turtlelab.join.tls.Tls;
-import turtlelab.node.app.flags.ConfigFailure;
-import turtlelab.node.app.flags.GoDuration;
-import turtlelab.node.app.flags.Settings;
+import turtlelab.node.app.flags.ConfigException;
+import turtlelab.node.app.flags.GoDurationParser;
+import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.UrlSet;
 
 /**
  * A parser for mgmt's flags, which it translates to etcd's for the server that a host may run.
  */
 public final class AutoFlags {
-    private static final String CLIENT = "http://127.0.0.1:2379";
-    private static final String PEER = "http://127.0.0.1:2380";
-    private static final Duration SHORTEST_LEASE = Duration.ofSeconds(2);
+    private static final String DEFAULT_CLIENT_URL = "http://127.0.0.1:2379";
+    private static final String DEFAULT_PEER_URL = "http://127.0.0.1:2380";
+    private static final Duration MIN_LEASE_TTL = Duration.ofSeconds(2);
 
     private AutoFlags() {}
 
     /**
  * Parses the flags; empty if this is not a host of an automatic cluster.
- * @throws ConfigFailure when they are invalid
+ * @throws ConfigException when they are invalid
  */
-    public static Optional<HostConfig> read(Settings settings) throws ConfigFailure {
-        return isWanted(settings) ? Optional.of(host(settings)) : Optional.empty();
+    public static Optional<HostConfig> read(FlagSettings settings) throws ConfigException {
+        return isEnabled(settings) ? Optional.of(host(settings)) : Optional.empty();
     }
 
-    private static boolean isWanted(Settings settings) {
-        return settings.truth("auto")
+    private static boolean isEnabled(FlagSettings settings) {
+        return settings.bool("auto")
                 || (settings.isGiven("seeds") && !settings.isGiven("join-strategy"))
                 || Stream.of(
                                 "hostname",
@@ -55,9 +55,9 @@ public final class AutoFlags {
                         .anyMatch(settings::isGiven);
     }
 
-    private static HostConfig host(Settings settings) throws ConfigFailure {
-        if (!settings.truth("enable-grpc-gateway")) {
-            throw ConfigFailure.refused(
+    private static HostConfig host(FlagSettings settings) throws ConfigException {
+        if (!settings.bool("enable-grpc-gateway")) {
+            throw ConfigException.refused(
                     "hosts of an automatic cluster need the gateway: leave out --enable-grpc-gateway=false");
         }
         for (var flag :
@@ -69,7 +69,7 @@ public final class AutoFlags {
                         "join-strategy",
                         "wal-dir")) {
             if (settings.isGiven(flag)) {
-                throw ConfigFailure.refused(
+                throw ConfigException.refused(
                         "--%s cannot be combined with automatic clustering: choose one".formatted(flag));
             }
         }
@@ -77,13 +77,13 @@ public final class AutoFlags {
         var seeds = urls(settings, "seeds");
         var addresses = addresses(settings);
         var size = settings.text("ideal-cluster-size");
-        var refusal = IdealSize.refusal(size);
-        if (refusal.isPresent()) {
-            throw ConfigFailure.refused("--ideal-cluster-size: " + refusal.get());
+        var error = IdealSize.validationError(size);
+        if (error.isPresent()) {
+            throw ConfigException.refused("--ideal-cluster-size: " + error.get());
         }
-        var server = !settings.truth("no-server");
+        var server = !settings.bool("no-server");
         if (!server && seeds.isEmpty()) {
-            throw ConfigFailure.refused("--no-server needs --seeds: the cluster to connect to");
+            throw ConfigException.refused("--no-server needs --seeds: the cluster to connect to");
         }
         var directory = settings.isGiven("data-dir") ? settings.text("data-dir") : name + ".etcd";
         return new HostConfig(
@@ -95,25 +95,25 @@ public final class AutoFlags {
                 server,
                 settings.text("zone"),
                 lease(settings),
-                pace(settings));
+                policy(settings));
     }
 
-    private static String name(Settings settings) throws ConfigFailure {
+    private static String name(FlagSettings settings) throws ConfigException {
         var name =
                 Stream.of("hostname", "name")
                         .filter(settings::isGiven)
                         .map(settings::text)
                         .findFirst()
-                        .orElseGet(AutoFlags::machine);
+                        .orElseGet(AutoFlags::localHostname);
         if (name.equals(AutoKeys.RESERVED_NAME) || !name.matches("[A-Za-z0-9._-]{1,253}")) {
-            throw ConfigFailure.refused(
+            throw ConfigException.refused(
                     "--hostname \"%s\" cannot be used: letters, digits, dots and dashes, not %s"
                             .formatted(name, AutoKeys.RESERVED_NAME));
         }
         return name;
     }
 
-    private static String machine() {
+    private static String localHostname() {
         try {
             return InetAddress.getLocalHost().getHostName();
         } catch (UnknownHostException _) {
@@ -122,18 +122,18 @@ public final class AutoFlags {
     }
 
     /** Without server URLs a host that has client URLs serves on the next port, as mgmt's do. */
-    private static HostConfig.Addresses addresses(Settings settings) throws ConfigFailure {
+    private static HostConfig.Addresses addresses(FlagSettings settings) throws ConfigException {
         var client = urls(settings, "client-urls");
         var peer = new ArrayList<>(urls(settings, "server-urls"));
         peer.addAll(urls(settings, "peer-urls"));
         if (client.isEmpty()) {
-            client = List.of(CLIENT);
+            client = List.of(DEFAULT_CLIENT_URL);
         }
         if (peer.isEmpty()) {
-            peer.add(client.equals(List.of(CLIENT)) ? PEER : nextPort(client.getFirst()));
+            peer.add(client.equals(List.of(DEFAULT_CLIENT_URL)) ? DEFAULT_PEER_URL : nextPort(client.getFirst()));
         }
         if (!Collections.disjoint(client, peer)) {
-            throw ConfigFailure.refused(
+            throw ConfigException.refused(
                     "--client-urls and --server-urls both have %s: give each a port of its own"
                             .formatted(peer.stream().filter(client::contains).findFirst().get()));
         }
@@ -146,65 +146,65 @@ public final class AutoFlags {
     }
 
     /** mgmt's users write addresses with and without a scheme. */
-    private static List<String> urls(Settings settings, String flag) throws ConfigFailure {
+    private static List<String> urls(FlagSettings settings, String flag) throws ConfigException {
         var urls = new ArrayList<String>();
-        for (var part : Board.urls(settings.text(flag))) {
+        for (var part : AutoClusterState.urls(settings.text(flag))) {
             urls.add(part.contains("://") ? part : "http://" + part);
         }
-        var secure = urls.stream().filter(Tls::isWantedBy).findFirst();
+        var secure = urls.stream().filter(Tls::isHttps).findFirst();
         if (secure.isPresent()) {
-            throw ConfigFailure.refused(
-                    "--%s %s: %s".formatted(flag, secure.get(), PlainText.NO_TLS));
+            throw ConfigException.refused(
+                    "--%s %s: %s".formatted(flag, secure.get(), MemberHttp.NO_TLS));
         }
         try {
             return urls.isEmpty() ? urls : UrlSet.of(urls).texts();
         } catch (IllegalArgumentException e) {
-            throw ConfigFailure.refused(
+            throw ConfigException.refused(
                     "--%s: %s; use http://HOST:PORT".formatted(flag, e.getMessage()));
         }
     }
 
-    private static Duration lease(Settings settings) throws ConfigFailure {
+    private static Duration lease(FlagSettings settings) throws ConfigException {
         var lease = duration(settings, "auto-lease");
-        if (lease.compareTo(SHORTEST_LEASE) < 0) {
-            throw ConfigFailure.refused("--auto-lease: use 2s or more");
+        if (lease.compareTo(MIN_LEASE_TTL) < 0) {
+            throw ConfigException.refused("--auto-lease: use 2s or more");
         }
         return lease;
     }
 
-    private static Pace pace(Settings settings) throws ConfigFailure {
+    private static ReconcilePolicy policy(FlagSettings settings) throws ConfigException {
         var chooser = settings.text("chooser");
         var election = settings.millis("election-timeout");
-        var least = settings.number("min-size");
-        if (least < 1 || least > IdealSize.MOST) {
-            throw ConfigFailure.refused("--min-size: use 1 to " + IdealSize.MOST);
+        var minSize = settings.number("min-size");
+        if (minSize < 1 || minSize > IdealSize.MAX_SIZE) {
+            throw ConfigException.refused("--min-size: use 1 to " + IdealSize.MAX_SIZE);
         }
         var dead =
                 settings.isGiven("dead-after")
                         ? duration(settings, "dead-after")
                         : duration(settings, "auto-lease");
-        return new Pace(
-                Chooser.parse(chooser)
+        return new ReconcilePolicy(
+                MemberChooser.parse(chooser)
                         .orElseThrow(
                                 () ->
-                                        ConfigFailure.refused(
+                                        ConfigException.refused(
                                                 "--chooser %s: use one of %s"
-                                                        .formatted(chooser, Chooser.words()))),
-                (int) least,
+                                                        .formatted(chooser, MemberChooser.labels()))),
+                (int) minSize,
                 election.multipliedBy(2),
                 duration(settings, "auto-settle"),
                 duration(settings, "auto-start"),
                 dead);
     }
 
-    private static Duration duration(Settings settings, String flag) {
-        return GoDuration.parse(settings.text(flag)).orElse(Duration.ZERO);
+    private static Duration duration(FlagSettings settings, String flag) {
+        return GoDurationParser.parse(settings.text(flag)).orElse(Duration.ZERO);
     }
 
     /**
  * The server's settings, as etcd flags.
  */
-    public static Settings asEtcds(Settings settings, HostConfig host) {
+    public static FlagSettings toEtcdSettings(FlagSettings settings, HostConfig host) {
         var client = String.join(",", host.addresses().client());
         var peer = String.join(",", host.addresses().peer());
         Map<String, String> flags = new HashMap<>();

@@ -3,7 +3,7 @@ package turtlelab.node.app.auto;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import turtlelab.join.auto.Pace;
+import turtlelab.join.auto.ReconcilePolicy;
 
 /**
  * The startup configuration of a host of an automatic cluster.
@@ -12,7 +12,7 @@ import turtlelab.join.auto.Pace;
  * @param idealSize the cluster size that the first host requests
  * @param server whether it may become a member
  * @param lease how long the others wait for an unresponsive host
- * @param pace the reconciler's settings while this host is leader
+ * @param policy the reconciler's settings while this host is leader
  */
 public record HostConfig(
         String name,
@@ -23,7 +23,7 @@ public record HostConfig(
         boolean server,
         String zone,
         Duration lease,
-        Pace pace) {
+        ReconcilePolicy policy) {
     public HostConfig {
         seeds = List.copyOf(seeds);
     }

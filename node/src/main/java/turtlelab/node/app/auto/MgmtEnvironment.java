@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import turtlelab.node.app.flags.Flag;
+import turtlelab.node.app.flags.NodeFlag;
 
 /**
  * The mapping of mgmt's variables to ours; a flag or our own variable overrides them.
@@ -29,8 +29,8 @@ public final class MgmtEnvironment {
  * The environment with those variables under etcd's names.
  * @param onCommandLine flags whose variables are ignored
  */
-    public static Map<String, String> in(
-            Map<String, String> environment, Collection<Flag> onCommandLine) {
+    public static Map<String, String> translate(
+            Map<String, String> environment, Collection<NodeFlag> onCommandLine) {
         var all = new HashMap<>(environment);
         for (var flag : FLAGS) {
             var name = flag.toUpperCase(Locale.ROOT).replace('-', '_');

@@ -32,17 +32,17 @@ final class ConfigValue {
      *
      * @throws IllegalArgumentException with what is wrong, and what to write
      */
-    static String of(Flag flag, JsonNode value) {
+    static String of(NodeFlag flag, JsonNode value) {
         var written = value.isArray() ? joined(flag, value) : single(value);
         if (written.isEmpty()) {
             return written;
         }
         var text = asFlag(flag.kind(), written);
-        var refusal = flag.kind().refusal(text);
-        if (refusal.isPresent()) {
+        var error = flag.kind().parseError(text);
+        if (error.isPresent()) {
             throw new IllegalArgumentException(
                     "invalid value %s: %s"
-                            .formatted(Quoted.of(written), cure(flag.kind(), refusal.get())));
+                            .formatted(FlagQuoting.quote(written), fix(flag.kind(), error.get())));
         }
         return text;
     }
@@ -55,14 +55,14 @@ final class ConfigValue {
         return value.isNull() ? "" : value.asText().strip();
     }
 
-    private static String joined(Flag flag, JsonNode list) {
+    private static String joined(NodeFlag flag, JsonNode list) {
         if (list.size() > 1 && !takesSeveral(flag)) {
             throw new IllegalArgumentException("it takes one value, not a list");
         }
         return list.valueStream().map(ConfigValue::single).collect(Collectors.joining(","));
     }
 
-    private static boolean takesSeveral(Flag flag) {
+    private static boolean takesSeveral(NodeFlag flag) {
         return switch (flag.kind()) {
             case LIST, URLS, CLIENT_URLS, ORIGINS -> true;
             default -> ConfigKeys.isList(flag.name()) || WITH_COMMAS.contains(flag.name());
@@ -71,14 +71,14 @@ final class ConfigValue {
 
     private static String asFlag(FlagKind kind, String text) {
         return switch (kind) {
-            case BOOL -> truth(text);
-            case UINT, INT -> whole(text).orElse(text);
-            case DURATION -> whole(text).map(nanos -> nanos + "ns").orElse(text);
+            case BOOL -> bool(text);
+            case UINT, INT -> integer(text).orElse(text);
+            case DURATION -> integer(text).map(nanos -> nanos + "ns").orElse(text);
             default -> text;
         };
     }
 
-    private static String truth(String text) {
+    private static String bool(String text) {
         return switch (text.toLowerCase(Locale.ROOT)) {
             case "true", "yes", "y", "on" -> "true";
             case "false", "no", "n", "off" -> "false";
@@ -89,7 +89,7 @@ final class ConfigValue {
     /**
  * Parses a number as YAML 1.1 does, like etcd.
  */
-    private static Optional<String> whole(String text) {
+    private static Optional<String> integer(String text) {
         var digits = text.replace("_", "");
         if (OCTAL.matcher(digits).matches()) {
             return Optional.of(new BigInteger(digits, 8).toString());
@@ -104,7 +104,7 @@ final class ConfigValue {
                 .map(BigDecimal::toPlainString);
     }
 
-    private static String cure(FlagKind kind, String refusal) {
+    private static String fix(FlagKind kind, String error) {
         return switch (kind) {
             case BOOL -> "write true or false";
             case UINT -> "write a non-negative whole number, without a unit";
@@ -113,7 +113,7 @@ final class ConfigValue {
             case CLUSTER_STATE -> "write new or existing";
             case FALLBACK -> "write exit or proxy";
             case PROXY -> "write 'off'";
-            case TEXT, LIST, URLS, CLIENT_URLS, ORIGINS -> refusal;
+            case TEXT, LIST, URLS, CLIENT_URLS, ORIGINS -> error;
         };
     }
 }

@@ -3,9 +3,9 @@ package turtlelab.node.app.flags;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
-import turtlelab.join.base.EnvLines;
-import turtlelab.join.base.EnvLines.Assignment;
-import turtlelab.join.base.SavedText;
+import turtlelab.join.base.EnvFileParser;
+import turtlelab.join.base.EnvFileParser.Assignment;
+import turtlelab.join.base.DecodedText;
 
 /**
  * A reader for the node's settings file of {@code KEY="value"} lines. A later line wins.
@@ -17,23 +17,23 @@ final class EnvFile {
     /**
      * Reads a file.
      *
-     * @throws ConfigFailure when it cannot be read or a value is malformed; names the line
+     * @throws ConfigException when it cannot be read or a value is malformed; names the line
      */
-    static List<Assignment> read(Path file, Consumer<String> warnings) throws ConfigFailure {
+    static List<Assignment> read(Path file, Consumer<String> warnings) throws ConfigException {
         try {
-            return EnvLines.of(
-                    SavedText.read(file),
+            return EnvFileParser.parse(
+                    DecodedText.read(file),
                     line ->
                             warnings.accept(
                                     file
                                             + ":"
                                             + line
                                             + ": ignored: not of the form KEY=\"value\""));
-        } catch (SavedText.Unreadable e) {
-            throw ConfigFailure.refused(String.valueOf(e.getMessage()));
-        } catch (EnvLines.Odd e) {
-            throw ConfigFailure.refused(
-                    "%s:%d: %s: %s".formatted(file, e.line(), e.getMessage(), Quoted.of(e.key())));
+        } catch (DecodedText.UnreadableException e) {
+            throw ConfigException.refused(String.valueOf(e.getMessage()));
+        } catch (EnvFileParser.SyntaxException e) {
+            throw ConfigException.refused(
+                    "%s:%d: %s: %s".formatted(file, e.line(), e.getMessage(), FlagQuoting.quote(e.key())));
         }
     }
 }

@@ -43,23 +43,23 @@ public enum FlagKind {
     /**
  * The parse error for this value; empty if it is valid.
  */
-    public Optional<String> refusal(String value) {
-        return plainRefusal(value).map(it -> QuotationMarks.explain(value, it));
+    public Optional<String> parseError(String value) {
+        return plainError(value).map(it -> QuotationMarks.explain(value, it));
     }
 
-    private Optional<String> plainRefusal(String value) {
+    private Optional<String> plainError(String value) {
         return switch (this) {
             case TEXT, LIST -> Optional.empty();
             case BOOL -> unless(TRUE.contains(value) || FALSE.contains(value), "parse error");
             case UINT -> unless(value.matches("[0-9]{1,18}"), "parse error");
             case INT -> unless(value.matches("[+-]?[0-9]{1,18}"), "parse error");
-            case DURATION -> unless(GoDuration.parse(value).isPresent(), "parse error");
-            case URLS -> urlRefusal(value, UrlSet::parse);
-            case CLIENT_URLS -> urlRefusal(value, UrlSet::forClients);
+            case DURATION -> unless(GoDurationParser.parse(value).isPresent(), "parse error");
+            case URLS -> urlError(value, UrlSet::parse);
+            case CLIENT_URLS -> urlError(value, UrlSet::forClients);
             case ORIGINS ->
                     Arrays.stream(value.split(",", -1))
                             .filter(each -> !each.equals("*"))
-                            .flatMap(each -> urlRefusal(each, UrlSet::parse).stream())
+                            .flatMap(each -> urlError(each, UrlSet::parse).stream())
                             .findFirst();
             case CLUSTER_STATE -> oneOf(value, "new", "existing");
             case FALLBACK -> oneOf(value, "exit", "proxy");
@@ -70,16 +70,16 @@ public enum FlagKind {
     /**
  * Parses one of Go's spellings of a boolean.
  */
-    public static boolean truth(String value) {
+    public static boolean parseBoolean(String value) {
         return TRUE.contains(value);
     }
 
-    private static Optional<String> urlRefusal(String value, Consumer<String> reading) {
+    private static Optional<String> urlError(String value, Consumer<String> parser) {
         if (value.isEmpty()) {
             return Optional.empty();
         }
         try {
-            reading.accept(value);
+            parser.accept(value);
             return Optional.empty();
         } catch (IllegalArgumentException e) {
             return Optional.of(String.valueOf(e.getMessage()));
@@ -90,7 +90,7 @@ public enum FlagKind {
         return unless(Set.of(allowed).contains(value), "invalid value");
     }
 
-    private static Optional<String> unless(boolean good, String refusal) {
-        return good ? Optional.empty() : Optional.of(refusal);
+    private static Optional<String> unless(boolean good, String parseError) {
+        return good ? Optional.empty() : Optional.of(parseError);
     }
 }

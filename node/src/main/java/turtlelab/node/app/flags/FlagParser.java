@@ -10,46 +10,46 @@ import java.util.Map;
  * A command-line parser like Go's flag package: one or two dashes, {@code --x=y} or {@code --x y}; a boolean value only with {@code =}; the last occurrence wins.
  */
 public final class FlagParser {
-    private final Map<Flag, String> values = new LinkedHashMap<>();
-    private final Deque<String> words;
+    private final Map<NodeFlag, String> values = new LinkedHashMap<>();
+    private final Deque<String> args;
     private boolean help;
 
-    private FlagParser(List<String> words) {
-        this.words = new ArrayDeque<>(words);
+    private FlagParser(List<String> args) {
+        this.args = new ArrayDeque<>(args);
     }
 
     /**
  * A parsed command line. {@code help} overrides everything else.
  */
-    public record CommandLine(Map<Flag, String> values, boolean help) {}
+    public record CommandLine(Map<NodeFlag, String> values, boolean help) {}
 
     /**
  * Parses a command line.
- * @throws ConfigFailure with Go's and etcd's messages
+ * @throws ConfigException with Go's and etcd's messages
  */
-    public static CommandLine parse(List<String> words) throws ConfigFailure {
-        var parser = new FlagParser(words);
+    public static CommandLine parse(List<String> args) throws ConfigException {
+        var parser = new FlagParser(args);
         while (!parser.help && parser.next()) {
             // Every step takes one flag.
         }
-        if (!parser.help && !parser.words.isEmpty()) {
-            throw ConfigFailure.verifying("'" + parser.words.peek() + "' is not a valid flag");
+        if (!parser.help && !parser.args.isEmpty()) {
+            throw ConfigException.verifying("'" + parser.args.peek() + "' is not a valid flag");
         }
         return new CommandLine(parser.values, parser.help);
     }
 
-    private boolean next() throws ConfigFailure {
-        var word = words.peek();
-        if (word == null || !word.startsWith("-") || word.equals("-")) {
+    private boolean next() throws ConfigException {
+        var arg = args.peek();
+        if (arg == null || !arg.startsWith("-") || arg.equals("-")) {
             return false;
         }
-        words.remove();
-        if (word.equals("--")) {
+        args.remove();
+        if (arg.equals("--")) {
             return false;
         }
-        var body = word.substring(word.startsWith("--") ? 2 : 1);
+        var body = arg.substring(arg.startsWith("--") ? 2 : 1);
         if (body.isEmpty() || body.startsWith("-") || body.startsWith("=")) {
-            throw ConfigFailure.badFlag("bad flag syntax: " + word);
+            throw ConfigException.badFlag("bad flag syntax: " + arg);
         }
         var equals = body.indexOf('=');
         var name = equals < 0 ? body : body.substring(0, equals);
@@ -57,9 +57,9 @@ public final class FlagParser {
             help = true;
             return true;
         }
-        var flag = Flags.find(name).orElse(null);
+        var flag = NodeFlags.find(name).orElse(null);
         if (flag == null) {
-            throw ConfigFailure.badFlag("flag provided but not defined: -" + name);
+            throw ConfigException.badFlag("flag provided but not defined: -" + name);
         }
         var value = equals < 0 ? following(flag) : body.substring(equals + 1);
         var before = flag.kind() == FlagKind.LIST ? values.get(flag) : null;
@@ -68,25 +68,25 @@ public final class FlagParser {
         return true;
     }
 
-    private String following(Flag flag) throws ConfigFailure {
+    private String following(NodeFlag flag) throws ConfigException {
         if (flag.kind() == FlagKind.BOOL) {
             return "true";
         }
-        var value = words.poll();
+        var value = args.poll();
         if (value == null) {
-            throw ConfigFailure.badFlag("flag needs an argument: -" + flag.name());
+            throw ConfigException.badFlag("flag needs an argument: -" + flag.name());
         }
         return value;
     }
 
-    private static void check(Flag flag, String value) throws ConfigFailure {
-        var refusal = flag.kind().refusal(value).orElse(null);
-        if (refusal != null) {
+    private static void check(NodeFlag flag, String value) throws ConfigException {
+        var error = flag.kind().parseError(value).orElse(null);
+        if (error != null) {
             var start =
                     flag.kind() == FlagKind.BOOL
-                            ? "invalid boolean value " + Quoted.of(value) + " for -"
-                            : "invalid value " + Quoted.of(value) + " for flag -";
-            throw ConfigFailure.badFlag(start + flag.name() + ": " + refusal);
+                            ? "invalid boolean value " + FlagQuoting.quote(value) + " for -"
+                            : "invalid value " + FlagQuoting.quote(value) + " for flag -";
+            throw ConfigException.badFlag(start + flag.name() + ": " + error);
         }
     }
 }

@@ -4,11 +4,11 @@ import java.util.List;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.app.NodeConfig;
-import turtlelab.node.app.auto.Host;
+import turtlelab.node.app.auto.AutoClusterHost;
 import turtlelab.node.app.auto.HostConfig;
-import turtlelab.node.app.supervisor.Supervisor;
-import turtlelab.node.base.DiskTrouble;
-import turtlelab.node.base.Time;
+import turtlelab.node.app.supervisor.SystemdNotifier;
+import turtlelab.node.base.DiskErrors;
+import turtlelab.node.base.TimeSource;
 
 /**
  * The process lifecycle of a host of an automatic cluster.
@@ -16,7 +16,7 @@ import turtlelab.node.base.Time;
 public final class HostDaemon {
     private static final Logger LOG = LoggerFactory.getLogger(HostDaemon.class);
 
-    private static final int FAILED = 1;
+    private static final int EXIT_FAILURE = 1;
 
     private HostDaemon() {}
 
@@ -37,15 +37,15 @@ public final class HostDaemon {
                 config.urls().listenPeer());
         config.security().warnings().forEach(LOG::warn);
         try {
-            var running = Host.of(host, new NodeServers(config, Time.SYSTEM));
-            var supervisor = Supervisor.in(System.getenv());
-            Departure.onSignals(running, supervisor);
-            running.run(() -> supervisor.ready("a host of an automatic cluster"));
-            LOG.info("stopped {}", running.isHurried() ? "without member removal" : "gracefully");
+            var running = AutoClusterHost.of(host, new EmbeddedNodeLauncher(config, TimeSource.SYSTEM));
+            var notifier = SystemdNotifier.from(System.getenv());
+            SignalHandler.install(running, notifier);
+            running.run(() -> notifier.ready("a host of an automatic cluster"));
+            LOG.info("stopped {}", running.skippedRemoval() ? "without member removal" : "gracefully");
             return 0;
         } catch (Exception e) {
-            LOG.error("{}", DiskTrouble.in(e, host.directory()).orElse(e.getMessage()));
-            return FAILED;
+            LOG.error("{}", DiskErrors.describe(e, host.directory()).orElse(e.getMessage()));
+            return EXIT_FAILURE;
         }
     }
 }

@@ -22,7 +22,7 @@ public final class ElasticEnvironment {
     private ElasticEnvironment() {}
 
     /** The environment with those variables under etcd's names. */
-    public static Map<String, String> in(Map<String, String> environment) {
+    public static Map<String, String> translate(Map<String, String> environment) {
         var all = new HashMap<>(environment);
         for (var name : NAMES) {
             var value = environment.getOrDefault(PREFIX + name, "");

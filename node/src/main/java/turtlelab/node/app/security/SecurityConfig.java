@@ -6,32 +6,32 @@ import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import turtlelab.join.tls.UnusableFile;
-import turtlelab.node.app.flags.ConfigFailure;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.auth.Logins;
-import turtlelab.node.auth.Passwords;
-import turtlelab.node.base.Time;
+import turtlelab.join.tls.TlsFileException;
+import turtlelab.node.app.flags.ConfigException;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.auth.Authenticator;
+import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.tls.PortTls;
-import turtlelab.node.tls.TlsRules;
+import turtlelab.node.tls.PortTlsConfig;
 
 /**
  * A node's TLS and authentication settings, before any file is read.
  * @param warnings to log at startup
  */
 public record SecurityConfig(
-        TlsRules client, TlsRules peer, TokenFlags tokens, int bcryptCost, List<String> warnings) {
-    private static final int LEAST_COST = 4;
-    private static final int MOST_COST = 31;
+        PortTlsConfig client, PortTlsConfig peer, TokenFlags tokens, int bcryptCost, List<String> warnings) {
+    private static final int MIN_COST = 4;
+    private static final int MAX_COST = 31;
 
     /**
  * The loaded TLS contexts and authenticator.
  */
-    public record Opened(PortTls client, PortTls peer, Logins logins) {}
+    public record Loaded(PortTls client, PortTls peer, Authenticator authenticator) {}
 
     /** Reads the flags of a node with this data dir. */
-    public static SecurityConfig of(Settings settings, Path data) throws ConfigFailure {
+    public static SecurityConfig of(FlagSettings settings, Path data) throws ConfigException {
         var client = new TlsFlags(settings, false);
         var peer = new TlsFlags(settings, true);
         var tokens = TokenFlags.of(settings);
@@ -44,11 +44,11 @@ public record SecurityConfig(
             warnings.add("insecure lab: no TLS on http:// URLs; do not expose these ports");
         }
         long cost = settings.number("bcrypt-cost");
-        if (cost < LEAST_COST || cost > MOST_COST) {
-            cost = Passwords.USUAL_COST;
+        if (cost < MIN_COST || cost > MAX_COST) {
+            cost = PasswordHasher.DEFAULT_COST;
             warnings.add(
                     "--bcrypt-cost must be from %d to %d: using %d"
-                            .formatted(LEAST_COST, MOST_COST, cost));
+                            .formatted(MIN_COST, MAX_COST, cost));
         }
         var clientRules = client.rules(data);
         for (var suite : clientRules.suites().disabled()) {
@@ -62,12 +62,12 @@ public record SecurityConfig(
  * Reads all files, for a node that listens on these URLs.
  * @throws IOException whose message names the file and the fix
  */
-    public Opened open(UrlSet clients, UrlSet peers, Time time) throws IOException {
+    public Loaded open(UrlSet clients, UrlSet peers, TimeSource time) throws IOException {
         try {
-            var logins =
-                    new Logins(new Passwords(new SecureRandom(), bcryptCost), tokens.open(time));
-            return new Opened(PortTls.open(client, clients), PortTls.open(peer, peers), logins);
-        } catch (UnusableFile e) {
+            var authenticator =
+                    new Authenticator(new PasswordHasher(new SecureRandom(), bcryptCost), tokens.open(time));
+            return new Loaded(PortTls.open(client, clients), PortTls.open(peer, peers), authenticator);
+        } catch (TlsFileException e) {
             throw new IOException(e.getMessage());
         }
     }

@@ -6,67 +6,67 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import turtlelab.join.tls.TlsFiles;
-import turtlelab.node.app.flags.ConfigFailure;
-import turtlelab.node.app.flags.Settings;
+import turtlelab.node.app.flags.ConfigException;
+import turtlelab.node.app.flags.FlagSettings;
 import turtlelab.node.base.HttpUrl;
 import turtlelab.node.base.UrlSet;
-import turtlelab.node.tls.Admittance;
+import turtlelab.node.tls.ClientCertPolicy;
 import turtlelab.node.tls.CipherSuites;
-import turtlelab.node.tls.TlsRules;
+import turtlelab.node.tls.PortTlsConfig;
 import turtlelab.node.tls.TlsVersions;
 
 /**
  * The TLS flags of one port; those of the peer port begin with {@code peer-}.
  */
-record TlsFlags(Settings settings, boolean ofPeers) {
-    TlsRules rules(Path data) throws ConfigFailure {
-        boolean selfMade = generatesCertificate();
-        if (!selfMade && !given().hasPapers()) {
+record TlsFlags(FlagSettings settings, boolean ofPeers) {
+    PortTlsConfig rules(Path data) throws ConfigException {
+        boolean selfSigned = generatesCertificate();
+        if (!selfSigned && !given().hasIdentity()) {
             refuseHttps();
         }
         var own = data.resolve("fixtures").resolve(side());
         var files =
-                selfMade
+                selfSigned
                         ? new TlsFiles(
                                 own.resolve("cert.pem").toString(),
                                 own.resolve("key.pem").toString(),
-                                given().authorities())
+                                given().caFile())
                         : given();
         try {
-            return new TlsRules(
+            return new PortTlsConfig(
                     files,
-                    truth("client-cert-auth") && !ignoresClientCertAuth(),
-                    selfMade,
-                    admittance(),
+                    bool("client-cert-auth") && !ignoresClientCertAuth(),
+                    selfSigned,
+                    clientCertPolicy(),
                     CipherSuites.parse(settings.text("cipher-suites")),
                     TlsVersions.parse(
                             settings.text("tls-min-version"), settings.text("tls-max-version")));
         } catch (IllegalArgumentException e) {
-            throw ConfigFailure.refused(String.valueOf(e.getMessage()));
+            throw ConfigException.refused(String.valueOf(e.getMessage()));
         }
     }
 
-    private Admittance admittance() throws ConfigFailure {
+    private ClientCertPolicy clientCertPolicy() throws ConfigException {
         if (!ofPeers) {
-            return new Admittance(
+            return new ClientCertPolicy(
                     text("client-crl-file"), "", text("client-cert-allowed-hostname"), false);
         }
         var name = text("cert-allowed-cn");
         var host = text("cert-allowed-hostname");
         if (!name.isEmpty() && !host.isEmpty()) {
-            throw ConfigFailure.refused(
+            throw ConfigException.refused(
                     ("AllowedCN and AllowedHostname are mutually"
                                     + " exclusive (cn=\"%s\", hostname=\"%s\")")
                             .formatted(name, host));
         }
-        return new Admittance(
+        return new ClientCertPolicy(
                 text("crl-file"),
                 name,
                 host,
-                !settings.truth("experimental-peer-skip-client-san-verification"));
+                !settings.bool("experimental-peer-skip-client-san-verification"));
     }
 
-    private void refuseHttps() throws ConfigFailure {
+    private void refuseHttps() throws ConfigException {
         var metrics = ofPeers ? UrlSet.EMPTY : settings.urls("listen-metrics-urls");
         var url =
                 Stream.concat(listening().stream(), metrics.urls().stream())
@@ -75,7 +75,7 @@ record TlsFlags(Settings settings, boolean ofPeers) {
         if (url.isEmpty()) {
             return;
         }
-        throw ConfigFailure.refused(
+        throw ConfigException.refused(
                 ofPeers
                         ? ("cannot listen on TLS for %s:%d: KeyFile and CertFile are not presented"
                                         + " (--peer-cert-file, --peer-key-file)")
@@ -90,12 +90,12 @@ record TlsFlags(Settings settings, boolean ofPeers) {
  */
     List<String> warnings() {
         var all = new ArrayList<String>();
-        if (given().hasPapers() && truth("auto-tls")) {
+        if (given().hasIdentity() && bool("auto-tls")) {
             all.add("ignoring %s auto TLS since certs given".formatted(side()));
         }
         autoTlsWarning().ifPresent(all::add);
         boolean wantsTls =
-                !given().equals(TlsFiles.NONE) || truth("auto-tls") || truth("client-cert-auth");
+                !given().equals(TlsFiles.NONE) || bool("auto-tls") || bool("client-cert-auth");
         for (var url : listening()) {
             if (wantsTls && !url.secure() && !url.isSocketFile()) {
                 all.add(
@@ -103,13 +103,13 @@ record TlsFlags(Settings settings, boolean ofPeers) {
                                 .formatted(side(), url));
             }
         }
-        for (var told :
+        for (var advertised :
                 settings.urls(ofPeers ? "initial-advertise-peer-urls" : "advertise-client-urls")
                         .urls()) {
-            if (listening().stream().noneMatch(it -> it.secure() == told.secure())) {
+            if (listening().stream().noneMatch(it -> it.secure() == advertised.secure())) {
                 all.add(
                         "%s is advertised, but --listen-%s-urls has no %s://: give both one scheme"
-                                .formatted(told, side(), told.scheme()));
+                                .formatted(advertised, side(), advertised.scheme()));
             }
         }
         return all;
@@ -124,7 +124,7 @@ record TlsFlags(Settings settings, boolean ofPeers) {
                     "with a CA file or an allowed name, this member will reject peers that use"
                             + " --peer-auto-tls; give each --peer-cert-file and --peer-key-file");
         }
-        if (!truth("client-cert-auth") || !given().authorities().isEmpty()) {
+        if (!bool("client-cert-auth") || !given().caFile().isEmpty()) {
             return Optional.empty();
         }
         return Optional.of(
@@ -136,7 +136,7 @@ record TlsFlags(Settings settings, boolean ofPeers) {
     }
 
     private boolean generatesCertificate() {
-        return truth("auto-tls") && !given().hasPapers();
+        return bool("auto-tls") && !given().hasIdentity();
     }
 
     /** As in etcd: no CA could verify the certificates that peers generate. */
@@ -165,7 +165,7 @@ record TlsFlags(Settings settings, boolean ofPeers) {
         return settings.text(ofPeers ? "peer-" + flag : flag);
     }
 
-    private boolean truth(String flag) {
-        return settings.truth(ofPeers ? "peer-" + flag : flag);
+    private boolean bool(String flag) {
+        return settings.bool(ofPeers ? "peer-" + flag : flag);
     }
 }

@@ -7,54 +7,54 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import turtlelab.node.app.flags.ConfigFailure;
-import turtlelab.node.app.flags.GoDuration;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.auth.SignMethod;
-import turtlelab.node.auth.SignedTokens;
+import turtlelab.node.app.flags.ConfigException;
+import turtlelab.node.app.flags.GoDurationParser;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.auth.JwtSignMethod;
+import turtlelab.node.auth.JwtTokens;
 import turtlelab.node.auth.SimpleTokens;
-import turtlelab.node.auth.Tokens;
-import turtlelab.node.base.Time;
+import turtlelab.node.auth.TokenProvider;
+import turtlelab.node.base.TimeSource;
 
 /**
  * The parsed {@code --auth-token}: a token type and comma-separated options.
  * @param kind {@code simple}, {@code jwt}, or empty for no tokens
  */
-public record TokenFlags(String kind, Map<String, String> options, Duration life) {
+public record TokenFlags(String kind, Map<String, String> options, Duration ttl) {
     private static final Set<String> KNOWN = Set.of("sign-method", "priv-key", "pub-key", "ttl");
-    private static final Duration USUAL_LIFE = Duration.ofMinutes(5);
+    private static final Duration DEFAULT_TTL = Duration.ofMinutes(5);
 
-    static TokenFlags of(Settings settings) throws ConfigFailure {
-        var words = List.of(settings.text("auth-token").split(",", -1));
+    static TokenFlags of(FlagSettings settings) throws ConfigException {
+        var parts = List.of(settings.text("auth-token").split(",", -1));
         var options = new HashMap<String, String>();
-        for (var word : words.subList(1, words.size())) {
-            var pair = word.split("=", -1);
+        for (var part : parts.subList(1, parts.size())) {
+            var pair = part.split("=", -1);
             if (pair.length != 2 || options.put(pair[0], pair[1]) != null) {
                 throw invalid("write each option once, as NAME=VALUE");
             }
         }
-        var life =
-                switch (words.getFirst()) {
+        var ttl =
+                switch (parts.getFirst()) {
                     case "", "simple" ->
                             Duration.ofSeconds(
                                     Math.min(settings.number("auth-token-ttl"), Integer.MAX_VALUE));
-                    case "jwt" -> checkedLife(options);
+                    case "jwt" -> checkedTtl(options);
                     default -> throw invalid("it begins with simple or jwt");
                 };
         return new TokenFlags(
-                words.getFirst(), Map.copyOf(options), life.isPositive() ? life : USUAL_LIFE);
+                parts.getFirst(), Map.copyOf(options), ttl.isPositive() ? ttl : DEFAULT_TTL);
     }
 
-    private static Duration checkedLife(Map<String, String> options) throws ConfigFailure {
-        if (!SignMethod.isKnown(options.getOrDefault("sign-method", ""))) {
+    private static Duration checkedTtl(Map<String, String> options) throws ConfigException {
+        if (!JwtSignMethod.isKnown(options.getOrDefault("sign-method", ""))) {
             throw invalid("sign-method is RS, PS, ES or HS with 256, 384 or 512, such as RS256");
         }
-        return GoDuration.parse(options.getOrDefault("ttl", "0s"))
+        return GoDurationParser.parse(options.getOrDefault("ttl", "0s"))
                 .orElseThrow(() -> invalid("ttl is a duration, such as 10m"));
     }
 
-    private static ConfigFailure invalid(String cure) {
-        return ConfigFailure.refused("auth: invalid auth options in --auth-token: " + cure);
+    private static ConfigException invalid(String fix) {
+        return ConfigException.refused("auth: invalid auth options in --auth-token: " + fix);
     }
 
     List<String> warnings() {
@@ -66,17 +66,17 @@ public record TokenFlags(String kind, Map<String, String> options, Duration life
     }
 
     /** Reads the keys. */
-    Optional<Tokens> open(Time time) {
+    Optional<TokenProvider> open(TimeSource time) {
         return switch (kind) {
-            case "simple" -> Optional.of(new SimpleTokens(life, time));
+            case "simple" -> Optional.of(new SimpleTokens(ttl, time));
             case "jwt" ->
                     Optional.of(
-                            new SignedTokens(
-                                    SignMethod.read(
+                            new JwtTokens(
+                                    JwtSignMethod.read(
                                             options.getOrDefault("sign-method", ""),
                                             file("priv-key"),
                                             file("pub-key")),
-                                    life,
+                                    ttl,
                                     time));
             default -> Optional.empty();
         };

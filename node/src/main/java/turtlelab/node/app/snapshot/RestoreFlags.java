@@ -33,16 +33,16 @@ record RestoreFlags(
                     "skip-hash-check", "false",
                     "bump-revision", "0",
                     "mark-compacted", "false");
-    private static final Set<String> TRUTHS = Set.of("skip-hash-check", "mark-compacted");
+    private static final Set<String> BOOLEAN_FLAGS = Set.of("skip-hash-check", "mark-compacted");
 
     /**
  * Parses the arguments after the file name.
  * @throws IllegalArgumentException with a user-facing message
  */
-    static RestoreFlags parse(List<String> words) {
+    static RestoreFlags parse(List<String> args) {
         var values = new HashMap<>(DEFAULTS);
-        for (var rest = words.iterator(); rest.hasNext(); ) {
-            take(rest.next(), rest, values);
+        for (var rest = args.iterator(); rest.hasNext(); ) {
+            parseFlag(rest.next(), rest, values);
         }
         var name = values.getOrDefault("name", "");
         var data = values.getOrDefault("data-dir", "");
@@ -57,23 +57,23 @@ record RestoreFlags(
                 new BootstrapFlags(name, urls, list, false),
                 dataDir,
                 wal.isEmpty() ? dataDir.resolve("member").resolve("wal") : Path.of(wal),
-                truth(values, "skip-hash-check"),
+                bool(values, "skip-hash-check"),
                 revisions(values.getOrDefault("bump-revision", "")),
-                truth(values, "mark-compacted"));
+                bool(values, "mark-compacted"));
     }
 
-    private static void take(String word, Iterator<String> rest, Map<String, String> values) {
-        if (!word.startsWith("--")) {
-            throw new IllegalArgumentException("unexpected argument \"" + word + "\"");
+    private static void parseFlag(String arg, Iterator<String> rest, Map<String, String> values) {
+        if (!arg.startsWith("--")) {
+            throw new IllegalArgumentException("unexpected argument \"" + arg + "\"");
         }
-        var equals = word.indexOf('=');
-        var name = equals < 0 ? word.substring(2) : word.substring(2, equals);
+        var equals = arg.indexOf('=');
+        var name = equals < 0 ? arg.substring(2) : arg.substring(2, equals);
         if (!DEFAULTS.containsKey(name)) {
             throw new IllegalArgumentException("unknown flag: --" + name);
         }
         if (equals >= 0) {
-            values.put(name, word.substring(equals + 1));
-        } else if (TRUTHS.contains(name)) {
+            values.put(name, arg.substring(equals + 1));
+        } else if (BOOLEAN_FLAGS.contains(name)) {
             values.put(name, "true");
         } else if (rest.hasNext()) {
             values.put(name, rest.next());
@@ -82,7 +82,7 @@ record RestoreFlags(
         }
     }
 
-    private static boolean truth(Map<String, String> values, String name) {
+    private static boolean bool(Map<String, String> values, String name) {
         return switch (values.getOrDefault(name, "")) {
             case "true" -> true;
             case "false" -> false;

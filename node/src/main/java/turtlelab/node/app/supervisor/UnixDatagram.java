@@ -35,12 +35,12 @@ final class UnixDatagram {
     private static final long SECONDS_TO_WAIT = 5;
 
     /** {@code sizeof(sun_path)}. */
-    private static final int LONGEST = 108;
+    private static final int MAX_PATH_BYTES = 108;
 
     private static final Linker LINKER = Linker.nativeLinker();
     private static final StructLayout CALL_STATE = Linker.Option.captureStateLayout();
     private static final Linker.Option ERRNO = Linker.Option.captureCallState("errno");
-    private static final MethodHandle SIX_WORDS = sixWords();
+    private static final MethodHandle DOWNCALL = sixArgDowncall();
 
     private UnixDatagram() {}
 
@@ -69,16 +69,16 @@ final class UnixDatagram {
 
         void send(byte[] bytes) throws IOException {
             var address = address();
-            int socket = ask("socket", AF_UNIX, DATAGRAM, 0, 0, 0, 0);
+            int socket = invoke("socket", AF_UNIX, DATAGRAM, 0, 0, 0, 0);
             try {
                 var time = arena.allocateFrom(JAVA_LONG, SECONDS_TO_WAIT, 0); // a timeval
-                ask("setsockopt", socket, SOL_SOCKET, SO_SNDTIMEO, at(time), time.byteSize(), 0);
+                invoke("setsockopt", socket, SOL_SOCKET, SO_SNDTIMEO, at(time), time.byteSize(), 0);
                 var content = at(arena.allocateFrom(JAVA_BYTE, bytes));
                 var receiver = at(address);
                 var length = address.byteSize();
-                ask("sendto", socket, content, bytes.length, MSG_NOSIGNAL, receiver, length);
+                invoke("sendto", socket, content, bytes.length, MSG_NOSIGNAL, receiver, length);
             } finally {
-                ask("close", socket, 0, 0, 0, 0, 0);
+                invoke("close", socket, 0, 0, 0, 0, 0);
             }
         }
 
@@ -89,7 +89,7 @@ final class UnixDatagram {
         /** {@code sockaddr_un}: the family, then the path without its terminating zero. */
         private MemorySegment address() throws IOException {
             var name = path.getBytes(UTF_8);
-            if (!path.matches("[/@].+") || name.length >= LONGEST) {
+            if (!path.matches("[/@].+") || name.length >= MAX_PATH_BYTES) {
                 throw new IOException("%s is not a Unix socket address".formatted(path));
             }
             if (name[0] == '@') {
@@ -101,24 +101,24 @@ final class UnixDatagram {
             return address;
         }
 
-        private int ask(String function, long a, long b, long c, long d, long e, long f)
+        private int invoke(String function, long a, long b, long c, long d, long e, long f)
                 throws IOException {
             var code = LINKER.defaultLookup().find(function).orElseThrow();
-            int answer;
+            int result;
             try {
-                answer = (int) (long) SIX_WORDS.invokeExact(code, state, a, b, c, d, e, f);
+                result = (int) (long) DOWNCALL.invokeExact(code, state, a, b, c, d, e, f);
             } catch (RuntimeException | Error bug) {
                 throw bug;
             } catch (Throwable other) { // the C library throws nothing
                 throw new IllegalStateException(other);
             }
-            if (answer < 0) {
-                var place = CALL_STATE.varHandle(PathElement.groupElement("errno"));
+            if (result < 0) {
+                var errno = CALL_STATE.varHandle(PathElement.groupElement("errno"));
                 throw new IOException(
                         "%s: %s failed, errno %d"
-                                .formatted(path, function, (int) place.get(state, 0L)));
+                                .formatted(path, function, (int) errno.get(state, 0L)));
             }
-            return answer;
+            return result;
         }
     }
 
@@ -126,9 +126,9 @@ final class UnixDatagram {
  * One handle for any function of up to six machine words: on x86-64 and AArch64 they are passed in registers, and extra ones are ignored. A handle per function would cost a tenth of the startup work.
  */
     @SuppressWarnings("restricted") // the launchers allow native access
-    private static MethodHandle sixWords() {
-        var words = new MemoryLayout[6];
-        Arrays.fill(words, JAVA_LONG);
-        return LINKER.downcallHandle(FunctionDescriptor.of(JAVA_LONG, words), ERRNO);
+    private static MethodHandle sixArgDowncall() {
+        var args = new MemoryLayout[6];
+        Arrays.fill(args, JAVA_LONG);
+        return LINKER.downcallHandle(FunctionDescriptor.of(JAVA_LONG, args), ERRNO);
     }
 }

@@ -6,13 +6,13 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.consensus.Status;
-import turtlelab.node.consensus.raft.Input;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.consensus.raft.RaftInput;
 import turtlelab.node.consensus.raft.Raft;
-import turtlelab.node.consensus.raft.RaftStart;
+import turtlelab.node.consensus.raft.RaftInitialState;
 import turtlelab.node.consensus.raft.Ready;
 
 /**
@@ -25,11 +25,11 @@ public final class EngineLoop {
     private final EnginePorts ports;
     private final Raft raft;
     private final PersistGate gate = new PersistGate();
-    private final Requests requests = new Requests();
-    private final SnapshotTraffic snapshots;
+    private final PendingRequests requests = new PendingRequests();
+    private final SnapshotTransfers snapshots;
     private final List<Long> proposedSinceFlush = new ArrayList<>();
     private List<Bytes> commands = new ArrayList<>();
-    private List<Consumer<Refusal>> proposers = new ArrayList<>();
+    private List<Consumer<RaftRefusal>> proposers = new ArrayList<>();
     private long commandBytes;
     private long lastId;
     private long released;
@@ -39,19 +39,19 @@ public final class EngineLoop {
     /**
  * Whether the core got snapshot input after the last flush had collected its output.
  */
-    private boolean toldLate;
+    private boolean hasLateInput;
 
     /**
  * 
  * @param random seeds the request IDs, so it must differ each time the node starts
  */
     public EngineLoop(
-            EngineConfig config, EnginePorts ports, RandomGenerator random, RaftStart start) {
+            EngineConfig config, EnginePorts ports, RandomGenerator random, RaftInitialState start) {
         this.config = config;
         this.ports = ports;
         this.lastId = random.nextLong() << RUN_SHIFT;
         this.raft = new Raft(config.raft(), config.rules(), random, start);
-        this.snapshots = new SnapshotTraffic(config, ports, raft::step);
+        this.snapshots = new SnapshotTransfers(config, ports, raft::step);
         this.membership = start.applied().membership();
         if (!membership.members().isEmpty()) {
             ports.transport().membershipChanged(membership);
@@ -61,46 +61,46 @@ public final class EngineLoop {
     /**
  * Handles one event.
  */
-    public void handle(Event event) {
-        if (event instanceof Event.Propose propose) {
-            gather(propose);
+    public void handle(EngineEvent event) {
+        if (event instanceof EngineEvent.Propose propose) {
+            addToBatch(propose);
             return;
         }
-        proposeGathered();
+        proposeBatch();
         switch (event) {
-            case Event.Tick _ -> {
-                raft.step(Input.TICK);
+            case EngineEvent.Tick _ -> {
+                raft.step(RaftInput.TICK);
                 snapshots.tick();
             }
-            case Event.Arrived(var message) -> raft.step(new Input.Received(message));
-            case Event.Unreachable(var member) -> raft.step(new Input.PeerUnreachable(member));
-            case Event.Propose _ -> {}
-            case Event.ProposeChange propose -> propose(propose);
-            case Event.AskRead(var answer) -> {
-                requests.read(++lastId, answer);
-                raft.step(new Input.ReadAsked(lastId));
+            case EngineEvent.Arrived(var message) -> raft.step(new RaftInput.Received(message));
+            case EngineEvent.Unreachable(var member) -> raft.step(new RaftInput.PeerUnreachable(member));
+            case EngineEvent.Propose _ -> {}
+            case EngineEvent.ProposeChange propose -> propose(propose);
+            case EngineEvent.ReadIndex(var callback) -> {
+                requests.read(++lastId, callback);
+                raft.step(new RaftInput.ReadRequested(lastId));
             }
-            case Event.AskTransfer(var to, var answer) -> {
-                requests.transfer(++lastId, answer);
-                raft.step(new Input.TransferAsked(lastId, to));
+            case EngineEvent.TransferLeader(var to, var callback) -> {
+                requests.transfer(++lastId, callback);
+                raft.step(new RaftInput.TransferRequested(lastId, to));
             }
-            case Event.Errand(var action) ->
-                    ports.apply().accept(new ApplyWork.Task.Errand(action));
-            case Event.Glance(var onlooker) -> onlooker.run();
-            case Event.Persisted(var task) -> {
+            case EngineEvent.RunOnApply(var action) ->
+                    ports.apply().accept(new ApplyWorker.Task.Run(action));
+            case EngineEvent.Inspect(var observer) -> observer.run();
+            case EngineEvent.Persisted(var task) -> {
                 gate.persisted(task);
-                raft.step(new Input.Persisted(task));
+                raft.step(new RaftInput.Persisted(task));
             }
-            case Event.Applied applied -> applied(applied);
-            case Event.Captured captured -> snapshots.captured(captured);
-            case Event.ChunkRead chunk -> snapshots.read(chunk);
-            case Event.Opened opened -> snapshots.opened(opened);
-            case Event.ChunkWritten written -> snapshots.written(written);
-            case Event.Installed installed -> {
+            case EngineEvent.Applied applied -> applied(applied);
+            case EngineEvent.Captured captured -> snapshots.captured(captured);
+            case EngineEvent.ChunkRead chunk -> snapshots.read(chunk);
+            case EngineEvent.Opened opened -> snapshots.opened(opened);
+            case EngineEvent.ChunkWritten written -> snapshots.written(written);
+            case EngineEvent.Installed installed -> {
                 snapshots.installed(installed);
-                reach(raft.status().membership());
+                updateTransport(raft.status().membership());
             }
-            case Event.TransferFailed failed -> snapshots.failed(failed);
+            case EngineEvent.TransferFailed failed -> snapshots.failed(failed);
         }
     }
 
@@ -109,25 +109,25 @@ public final class EngineLoop {
  * @return whether role, term or leader changed
  */
     public boolean flush() {
-        proposeGathered();
+        proposeBatch();
         var ready = raft.ready();
         for (var task : ready.disk()) {
-            gate.handedOut(task.number());
-            ports.log().accept(new LogWork.Task.Persist(task));
+            gate.submitted(task.number());
+            ports.log().accept(new LogWorker.Task.Persist(task));
         }
-        ready.atOnce().forEach(this::send);
+        ready.immediate().forEach(this::send);
         ready.afterPersist().forEach(gate::hold);
         gate.release().forEach(this::send);
         if (!ready.committed().isEmpty()) {
-            ports.apply().accept(new ApplyWork.Task.Apply(ready.committed()));
+            ports.apply().accept(new ApplyWorker.Task.Apply(ready.committed()));
         }
         roleChanged(ready);
-        answer(ready);
+        completeRequests(ready);
         for (var peer : ready.snapshotsWanted()) {
             snapshots.wanted(peer, ++lastId);
         }
         ready.snapshotTraffic().forEach(snapshots::received);
-        toldLate = !ready.snapshotTraffic().isEmpty();
+        hasLateInput = !ready.snapshotTraffic().isEmpty();
         var inconsistency = ready.inconsistency();
         if (inconsistency != null) {
             ports.fatal().peerInconsistent(inconsistency);
@@ -141,16 +141,16 @@ public final class EngineLoop {
     /**
  * The number of ticks until a timer may fire; 1 is the next. Earlier ticks may be delivered late, as long as they come before any other event. Valid after a {@link #flush}.
  */
-    public int ticksToDuty() {
-        return snapshots.isIdle() && !toldLate ? raft.ticksToDuty() : 1;
+    public int ticksUntilDue() {
+        return snapshots.isIdle() && !hasLateInput ? raft.ticksUntilDue() : 1;
     }
 
-    public Status status() {
+    public RaftStatus status() {
         return raft.status();
     }
 
-    public boolean leads() {
-        return raft.leads();
+    public boolean isLeader() {
+        return raft.isLeader();
     }
 
     /** The core, for the simulator's checks. */
@@ -162,44 +162,44 @@ public final class EngineLoop {
  * Fails all pending requests, at shutdown.
  */
     public void stop() {
-        proposers.forEach(proposer -> proposer.accept(Refusal.STOPPED));
+        proposers.forEach(proposer -> proposer.accept(RaftRefusal.STOPPED));
         proposers.clear();
-        requests.refuseAll(Refusal.STOPPED);
+        requests.refuseAll(RaftRefusal.STOPPED);
     }
 
     /**
  * Fails an event that was still queued at shutdown.
  */
-    public void refuse(Event event) {
+    public void refuse(EngineEvent event) {
         switch (event) {
-            case Event.Propose(_, var refused) -> refused.accept(Refusal.STOPPED);
-            case Event.ProposeChange(_, _, _, var refused) -> refused.accept(Refusal.STOPPED);
-            case Event.AskRead(var answer) -> answer.refused(Refusal.STOPPED);
-            case Event.AskTransfer(_, var answer) -> answer.refused(Refusal.STOPPED);
+            case EngineEvent.Propose(_, var refused) -> refused.accept(RaftRefusal.STOPPED);
+            case EngineEvent.ProposeChange(_, _, _, var refused) -> refused.accept(RaftRefusal.STOPPED);
+            case EngineEvent.ReadIndex(var callback) -> callback.refused(RaftRefusal.STOPPED);
+            case EngineEvent.TransferLeader(_, var callback) -> callback.refused(RaftRefusal.STOPPED);
             default -> {}
         }
     }
 
-    private void send(Message message) {
+    private void send(RaftMessage message) {
         ports.transport().send(message.to(), message);
     }
 
-    private void gather(Event.Propose propose) {
+    private void addToBatch(EngineEvent.Propose propose) {
         if (commandBytes > 0
                 && commandBytes + propose.command().length()
                         > config.raft().limits().appendBytes()) {
-            proposeGathered();
+            proposeBatch();
         }
         commands.add(propose.command());
         proposers.add(propose.refused());
         commandBytes += propose.command().length();
     }
 
-    private void proposeGathered() {
+    private void proposeBatch() {
         if (commands.isEmpty()) {
             return;
         }
-        var proposal = new Input.Proposed(++lastId, commands);
+        var proposal = new RaftInput.Proposed(++lastId, commands);
         requests.proposal(lastId, proposers);
         proposedSinceFlush.add(lastId);
         commands = new ArrayList<>();
@@ -208,19 +208,19 @@ public final class EngineLoop {
         raft.step(proposal);
     }
 
-    private void propose(Event.ProposeChange propose) {
-        if (propose.term() != 0 && !(raft.leads() && raft.hardState().term() == propose.term())) {
-            propose.refused().accept(Refusal.NOT_LEADER);
+    private void propose(EngineEvent.ProposeChange propose) {
+        if (propose.term() != 0 && !(raft.isLeader() && raft.hardState().term() == propose.term())) {
+            propose.refused().accept(RaftRefusal.NOT_LEADER);
             return;
         }
         requests.proposal(++lastId, List.of(propose.refused()));
         proposedSinceFlush.add(lastId);
-        raft.step(new Input.ChangeProposed(lastId, propose.change(), propose.context()));
+        raft.step(new RaftInput.ChangeProposed(lastId, propose.change(), propose.context()));
     }
 
-    private void applied(Event.Applied applied) {
-        raft.step(new Input.Applied(applied.upTo(), applied.membership()));
-        reach(applied.membership());
+    private void applied(EngineEvent.Applied applied) {
+        raft.step(new RaftInput.Applied(applied.upTo(), applied.membership()));
+        updateTransport(applied.membership());
         release(applied);
     }
 
@@ -228,17 +228,17 @@ public final class EngineLoop {
      * The log on disk keeps what is not durable in state, and a tail no longer than in memory. It
      * is shortened whenever the state was synced, whether many entries came since or a few large.
      */
-    private void release(Event.Applied applied) {
+    private void release(EngineEvent.Applied applied) {
         long tail = applied.upTo() - config.keptInLog();
         long upTo = Math.min(applied.durable(), Math.max(tail, raft.log().start().index()));
         if (applied.durable() > durable && upTo > released) {
             released = upTo;
-            ports.log().accept(new LogWork.Task.Release(upTo));
+            ports.log().accept(new LogWorker.Task.Release(upTo));
         }
         durable = applied.durable();
     }
 
-    private void reach(Membership now) {
+    private void updateTransport(Membership now) {
         if (!now.equals(membership)) {
             membership = now;
             ports.transport().membershipChanged(now);
@@ -248,14 +248,14 @@ public final class EngineLoop {
     private void roleChanged(Ready ready) {
         var change = ready.roleChange();
         if (change != null) {
-            snapshots.leads(change.role() == Role.LEADER ? change.term() : 0);
+            snapshots.setLeaderTerm(change.role() == RaftRole.LEADER ? change.term() : 0);
             ports.machine().roleChanged(change);
         }
     }
 
-    private void answer(Ready ready) {
-        requests.answer(ready.answers());
-        if (raft.leads()) {
+    private void completeRequests(Ready ready) {
+        requests.complete(ready.results());
+        if (raft.isLeader()) {
             proposedSinceFlush.forEach(requests::accepted);
         }
         proposedSinceFlush.clear();

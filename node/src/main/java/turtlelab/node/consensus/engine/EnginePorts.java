@@ -5,13 +5,13 @@ import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.StateMachine;
 
 /**
- * The outputs of the engine loop. The three kinds of task run elsewhere, each kind in order: on a thread in production, by the scheduler in the simulator. {@link LogWork}, {@link ApplyWork} and {@link SnapshotWork} execute them, and their events return to {@link EngineLoop#handle}.
+ * The outputs of the engine loop. The three kinds of task run elsewhere, each kind in order: on a thread in production, by the scheduler in the simulator. {@link LogWorker}, {@link ApplyWorker} and {@link SnapshotWorker} execute them, and their events return to {@link EngineLoop#handle}.
  * @param machine notified of role changes only
  */
 public record EnginePorts(
-        Transport transport,
-        Consumer<LogWork.Task> log,
-        Consumer<ApplyWork.Task> apply,
-        Consumer<SnapshotWork.Task> snapshots,
+        RaftTransport transport,
+        Consumer<LogWorker.Task> log,
+        Consumer<ApplyWorker.Task> apply,
+        Consumer<SnapshotWorker.Task> snapshots,
         StateMachine machine,
         FatalHandler fatal) {}

@@ -8,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.Membership;
@@ -16,7 +16,7 @@ import turtlelab.node.consensus.MembershipChange;
 import turtlelab.node.consensus.StateMachine.AppliedState;
 import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.wire.ChangeCodec;
-import turtlelab.node.consensus.wire.MalformedMessage;
+import turtlelab.node.consensus.wire.MalformedMessageException;
 
 /**
  * The implementation of {@code --force-new-cluster}: makes this member the only one, with the data it has, after a permanent loss of quorum. Appends the removal of all other members to the log, in a new term and marked committed, as if this member had been elected. <p>All log entries are kept, even those not known here to be committed: the lost members may have acknowledged them. (etcd discards them.)
@@ -42,10 +42,10 @@ public final class ForcedCluster {
             commitAll(log, found);
             return;
         }
-        var entries = new ArrayList<Entry>();
+        var entries = new ArrayList<RaftEntry>();
         for (var change : changes) {
             var data = ChangeCodec.encode(change, Bytes.EMPTY);
-            entries.add(new Entry(last + 1 + entries.size(), term, EntryKind.MEMBERSHIP, data));
+            entries.add(new RaftEntry(last + 1 + entries.size(), term, EntryKind.MEMBERSHIP, data));
         }
         LOG.warn(
                 "forcing a new cluster: from now on {} is its only member, all others are removed",
@@ -86,15 +86,15 @@ public final class ForcedCluster {
  */
     private static Membership membership(LogStore log, LogStore.Recovered found, AppliedState state)
             throws IOException {
-        var changes = new ArrayList<Entry>();
-        Consumer<Entry> note =
+        var changes = new ArrayList<RaftEntry>();
+        Consumer<RaftEntry> collect =
                 entry -> {
                     if (entry.kind() == EntryKind.MEMBERSHIP && entry.index() > state.index()) {
                         changes.add(entry);
                     }
                 };
-        log.replay(state.index() + 1, note);
-        found.entries().forEach(note);
+        log.replay(state.index() + 1, collect);
+        found.entries().forEach(collect);
         var membership = state.membership();
         for (var change : changes) {
             membership = after(membership, change);
@@ -102,11 +102,11 @@ public final class ForcedCluster {
         return membership;
     }
 
-    private static Membership after(Membership membership, Entry entry) throws IOException {
+    private static Membership after(Membership membership, RaftEntry entry) throws IOException {
         try {
             var change = ChangeCodec.decode(entry.data()).change();
             return membership.refusal(change).isPresent() ? membership : membership.after(change);
-        } catch (MalformedMessage e) {
+        } catch (MalformedMessageException e) {
             throw new IOException("entry " + entry.index() + " of the log is not a valid membership change", e);
         }
     }

@@ -4,31 +4,31 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Message.AppendAccepted;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftMessage.AppendAccepted;
 
 /**
  * A queue that holds back messages until the state that they depend on is durable.
  */
 final class PersistGate {
     private final Deque<Held> held = new ArrayDeque<>();
-    private long handedOut;
+    private long submitted;
     private long persisted;
 
-    private record Held(long task, Message message) {}
+    private record Held(long task, RaftMessage message) {}
 
     /**
  * Records that a disk task was submitted.
  */
-    void handedOut(long task) {
-        handedOut = task;
+    void submitted(long task) {
+        submitted = task;
     }
 
     /**
  * Holds a message back until all tasks submitted so far are synced.
  */
-    void hold(Message message) {
-        held.addLast(new Held(handedOut, message));
+    void hold(RaftMessage message) {
+        held.addLast(new Held(submitted, message));
     }
 
     void persisted(long task) {
@@ -38,11 +38,11 @@ final class PersistGate {
     /**
  * Returns the messages that may be sent; of consecutive acknowledgements only the highest.
  */
-    List<Message> release() {
+    List<RaftMessage> release() {
         if (held.isEmpty() || held.getFirst().task() > persisted) {
             return List.of();
         }
-        var free = new ArrayList<Message>();
+        var free = new ArrayList<RaftMessage>();
         while (!held.isEmpty() && held.getFirst().task() <= persisted) {
             var next = held.removeFirst().message();
             if (!free.isEmpty() && covers(next, free.getLast())) {
@@ -53,7 +53,7 @@ final class PersistGate {
         return free;
     }
 
-    private static boolean covers(Message later, Message earlier) {
+    private static boolean covers(RaftMessage later, RaftMessage earlier) {
         return later instanceof AppendAccepted second
                 && earlier instanceof AppendAccepted first
                 && second.to().equals(first.to())

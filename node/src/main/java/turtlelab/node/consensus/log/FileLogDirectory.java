@@ -18,46 +18,46 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
 import turtlelab.node.base.DirectoryLock;
-import turtlelab.node.base.DiskTrouble;
+import turtlelab.node.base.DiskErrors;
 
 /**
  * A directory of the real file system: mode 0700, files 0600, locked against a second process while
  * open.
  */
 public final class FileLogDirectory implements LogDirectory {
-    private static final int ZEROS = 1 << 20;
-    private static final FileAttribute<Set<PosixFilePermission>> OWNERS_FILE =
+    private static final int ZERO_BUFFER_BYTES = 1 << 20;
+    private static final FileAttribute<Set<PosixFilePermission>> FILE_MODE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"));
-    private static final FileAttribute<Set<PosixFilePermission>> OWNERS_DIRECTORY =
+    private static final FileAttribute<Set<PosixFilePermission>> DIRECTORY_MODE =
             PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------"));
 
     private final Path path;
     private final DirectoryLock lock;
-    private final SpareFile spare;
-    private final LogFigures figures;
+    private final SegmentPreallocator spare;
+    private final WalMetrics metrics;
 
-    private FileLogDirectory(Path path, DirectoryLock lock, LogFigures figures) {
-        this.figures = figures;
+    private FileLogDirectory(Path path, DirectoryLock lock, WalMetrics metrics) {
+        this.metrics = metrics;
         this.path = path;
         this.lock = lock;
-        this.spare = new SpareFile(path.resolve("spare" + SegmentName.TEMPORARY));
+        this.spare = new SegmentPreallocator(path.resolve("spare" + SegmentName.TEMPORARY));
     }
 
     /**
  * Opens the directory without exporting metrics.
  */
     public static FileLogDirectory open(Path path) throws IOException {
-        return open(path, LogFigures.ofNobody());
+        return open(path, WalMetrics.unexported());
     }
 
     /**
  * Opens and locks the directory, creating it if needed.
- * @param figures records writes and syncs
+ * @param metrics records writes and syncs
  * @throws IOException on an I/O error, or if another process holds the lock
  */
-    public static FileLogDirectory open(Path path, LogFigures figures) throws IOException {
+    public static FileLogDirectory open(Path path, WalMetrics metrics) throws IOException {
         if (!Files.isDirectory(path)) {
-            Files.createDirectories(path, OWNERS_DIRECTORY);
+            Files.createDirectories(path, DIRECTORY_MODE);
             var parent = path.toAbsolutePath().getParent();
             if (parent != null) {
                 syncDirectory(parent);
@@ -65,7 +65,7 @@ public final class FileLogDirectory implements LogDirectory {
         }
         var lock = DirectoryLock.tryAcquire(path);
         if (lock.isPresent()) {
-            return new FileLogDirectory(path, lock.get(), figures);
+            return new FileLogDirectory(path, lock.get(), metrics);
         }
         throw new IOException(
                 "another turtled process is using \"%s\" and holds the file lock".formatted(path));
@@ -95,7 +95,7 @@ public final class FileLogDirectory implements LogDirectory {
     @Override
     public LogFile open(String name) throws IOException {
         var file = path.resolve(name);
-        return new FileLogFile(file, openChannel(file, READ, WRITE), figures);
+        return new FileLogFile(file, openChannel(file, READ, WRITE), metrics);
     }
 
     @Override
@@ -130,19 +130,19 @@ public final class FileLogDirectory implements LogDirectory {
  */
     static void writeZeros(Path file, long size) throws IOException {
         try (var channel = openChannel(file, CREATE, TRUNCATE_EXISTING, WRITE)) {
-            var zeros = ByteBuffer.allocateDirect(ZEROS);
+            var zeros = ByteBuffer.allocateDirect(ZERO_BUFFER_BYTES);
             for (long at = 0; at < size; ) {
-                zeros.position(0).limit((int) Math.min(ZEROS, size - at));
+                zeros.position(0).limit((int) Math.min(ZERO_BUFFER_BYTES, size - at));
                 at += channel.write(zeros, at);
             }
             channel.force(true);
         } catch (IOException e) {
-            throw DiskTrouble.at(file, e);
+            throw DiskErrors.withFile(file, e);
         }
     }
 
     private static FileChannel openChannel(Path file, OpenOption... options) throws IOException {
-        return FileChannel.open(file, Set.of(options), OWNERS_FILE);
+        return FileChannel.open(file, Set.of(options), FILE_MODE);
     }
 
     private static void syncDirectory(Path directory) throws IOException {

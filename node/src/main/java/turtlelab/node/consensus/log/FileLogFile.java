@@ -4,24 +4,24 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import turtlelab.node.base.DiskTrouble;
+import turtlelab.node.base.DiskErrors;
 
 /**
  * A log file on the real file system. An interrupt would close its FileChannel, so only the log writer uses it, and that thread is never interrupted.
  */
 final class FileLogFile implements LogFile {
-    private static final int PIECE = 1 << 20;
+    private static final int CHUNK_BYTES = 1 << 20;
 
     private final Path path;
     private final FileChannel channel;
     private final long size;
-    private final LogFigures figures;
+    private final WalMetrics metrics;
 
-    FileLogFile(Path path, FileChannel channel, LogFigures figures) throws IOException {
+    FileLogFile(Path path, FileChannel channel, WalMetrics metrics) throws IOException {
         this.path = path;
         this.channel = channel;
         this.size = channel.size();
-        this.figures = figures;
+        this.metrics = metrics;
     }
 
     @Override
@@ -31,13 +31,13 @@ final class FileLogFile implements LogFile {
 
     @Override
     public void write(long position, ByteBuffer bytes) throws IOException {
-        figures.writtenBytes().add(bytes.remaining());
+        metrics.writtenBytes().add(bytes.remaining());
         try {
             for (long at = position; bytes.hasRemaining(); ) {
                 at += channel.write(bytes, at);
             }
         } catch (IOException e) {
-            throw DiskTrouble.at(path, e);
+            throw DiskErrors.withFile(path, e);
         }
     }
 
@@ -49,7 +49,7 @@ final class FileLogFile implements LogFile {
         int end = into.limit();
         int read = 0;
         for (long at = position; read >= 0 && into.position() < end; at += read) {
-            into.limit(Math.min(end, into.position() + PIECE));
+            into.limit(Math.min(end, into.position() + CHUNK_BYTES));
             read = channel.read(into, at);
         }
         into.limit(end);
@@ -58,13 +58,13 @@ final class FileLogFile implements LogFile {
     /** Data only: the size does not change once the file is there. */
     @Override
     public void force() throws IOException {
-        long from = figures.time().nanos();
+        long from = metrics.time().nanos();
         try {
             channel.force(false);
         } catch (IOException e) {
-            throw DiskTrouble.at(path, e);
+            throw DiskErrors.withFile(path, e);
         }
-        figures.syncs().add(figures.time().nanos() - from);
+        metrics.syncs().add(metrics.time().nanos() - from);
     }
 
     @Override

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
@@ -22,12 +22,12 @@ public interface LogStore extends AutoCloseable {
  * @param from the first index to read
  * @param reader receives, in order, the entries that the log still has
  */
-    void replay(long from, Consumer<Entry> reader) throws IOException;
+    void replay(long from, Consumer<RaftEntry> reader) throws IOException;
 
     /**
  * Writes the hard state, if not null, and consecutive entries. A first entry at or before the last index replaces the suffix from its index. Durable only after the next {@link #sync}.
  */
-    void append(@Nullable HardState hardState, List<Entry> entries) throws IOException;
+    void append(@Nullable HardState hardState, List<RaftEntry> entries) throws IOException;
 
     /** Returns when everything appended so far would survive a loss of power. */
     void sync() throws IOException;
@@ -49,7 +49,7 @@ public interface LogStore extends AutoCloseable {
      * @param start position just before the first entry
      * @param entries without a gap, ascending
      */
-    record Recovered(HardState hardState, LogPosition start, List<Entry> entries) {
+    record Recovered(HardState hardState, LogPosition start, List<RaftEntry> entries) {
         public static final Recovered NOTHING =
                 new Recovered(HardState.INITIAL, LogPosition.ORIGIN, List.of());
 

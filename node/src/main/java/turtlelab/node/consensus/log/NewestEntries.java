@@ -5,28 +5,28 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 
 /**
  * A buffer of the newest entries during recovery: all uncommitted ones, preceded by committed ones up to a size limit. It allows reading a log that is far larger than the heap.
  */
 final class NewestEntries {
-    private final Deque<Entry> entries = new ArrayDeque<>();
-    private final long mostBytes;
-    private final Consumer<Entry> leaving;
+    private final Deque<RaftEntry> entries = new ArrayDeque<>();
+    private final long maxBytes;
+    private final Consumer<RaftEntry> onEvict;
     private LogPosition start = LogPosition.ORIGIN;
     private long committed;
     private long bytes;
 
     /**
  * 
- * @param mostBytes the total size above which committed entries are evicted
- * @param leaving receives the evicted entries in order
+ * @param maxBytes the total size above which committed entries are evicted
+ * @param onEvict receives the evicted entries in order
  */
-    NewestEntries(long mostBytes, Consumer<Entry> leaving) {
-        this.mostBytes = mostBytes;
-        this.leaving = leaving;
+    NewestEntries(long maxBytes, Consumer<RaftEntry> onEvict) {
+        this.maxBytes = maxBytes;
+        this.onEvict = onEvict;
     }
 
     /** The position just before the first entry held. */
@@ -38,7 +38,7 @@ final class NewestEntries {
         return entries.isEmpty() ? start : entries.getLast().position();
     }
 
-    List<Entry> all() {
+    List<RaftEntry> all() {
         return new ArrayList<>(entries);
     }
 
@@ -54,13 +54,13 @@ final class NewestEntries {
     /**
  * Adds an entry whose index is at most last + 1, replacing the suffix from that index.
  */
-    void put(Entry entry) {
+    void put(RaftEntry entry) {
         while (!entries.isEmpty() && entries.getLast().index() >= entry.index()) {
             bytes -= entries.removeLast().size();
         }
         entries.addLast(entry);
         bytes += entry.size();
-        makeRoom();
+        evict();
     }
 
     /**
@@ -68,15 +68,15 @@ final class NewestEntries {
  */
     void committed(long index) {
         committed = Math.max(committed, index);
-        makeRoom();
+        evict();
     }
 
-    private void makeRoom() {
-        while (bytes > mostBytes && entries.getFirst().index() <= committed) {
+    private void evict() {
+        while (bytes > maxBytes && entries.getFirst().index() <= committed) {
             var oldest = entries.removeFirst();
             bytes -= oldest.size();
             start = oldest.position();
-            leaving.accept(oldest);
+            onEvict.accept(oldest);
         }
     }
 }

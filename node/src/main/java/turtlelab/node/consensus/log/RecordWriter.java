@@ -7,8 +7,8 @@ import java.nio.ByteBuffer;
  * A writer that frames records in a reusable buffer, so that a batch takes one write. It tracks the file offset and the checksum chain, and does not interpret records.
  */
 final class RecordWriter {
-    private final Frame frame = new Frame();
-    private final ByteBuffer standing;
+    private final WalFrame frame = new WalFrame();
+    private final ByteBuffer reusable;
     private ByteBuffer buffer;
     private final LogFile file;
     private final long number;
@@ -22,8 +22,8 @@ final class RecordWriter {
  * @param tail the end of the file's existing records
  */
     RecordWriter(ByteBuffer buffer, LogFile file, long number, Tail tail) {
-        this.standing = buffer.clear();
-        this.buffer = standing;
+        this.reusable = buffer.clear();
+        this.buffer = reusable;
         this.file = file;
         this.number = number;
         this.written = tail.offset();
@@ -47,14 +47,14 @@ final class RecordWriter {
 
     void add(WalRecord record) throws IOException {
         var length = record.length();
-        makeRoom(Frame.size(length));
+        ensureCapacity(WalFrame.size(length));
         var at = buffer.position();
-        buffer.position(at + Frame.HEADER);
+        buffer.position(at + WalFrame.HEADER);
         record.write(buffer);
         var fields =
-                new Frame.Fields(record.type(), length, previous, synced, number, written + at);
+                new WalFrame.Fields(record.type(), length, previous, synced, number, written + at);
         previous = frame.seal(buffer, at, fields);
-        buffer.position(at + Frame.size(length));
+        buffer.position(at + WalFrame.size(length));
     }
 
     void write() throws IOException {
@@ -62,7 +62,7 @@ final class RecordWriter {
         if (length > 0) {
             file.write(written, buffer.flip());
             written += length;
-            buffer = standing.clear();
+            buffer = reusable.clear();
         }
     }
 
@@ -74,7 +74,7 @@ final class RecordWriter {
         }
     }
 
-    private void makeRoom(int size) throws IOException {
+    private void ensureCapacity(int size) throws IOException {
         if (size > buffer.remaining()) {
             write();
         }

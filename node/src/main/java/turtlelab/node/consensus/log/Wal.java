@@ -8,12 +8,12 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * The write-ahead log: fixed-size segments, each starting with a {@link WalRecord.Head} so that older segments can be deleted. It is append-only; a suffix is replaced by appending the new entries after the old ones. <p>Invariants, also across a power loss: a segment gets its final name only once its header and the whole previous segment are synced; segment numbers have no gaps; segments are deleted oldest first. So only the last segment can end in a torn write. <p>Used by one thread at a time.
+ * The write-ahead log: fixed-size segments, each starting with a {@link WalRecord.Header} so that older segments can be deleted. It is append-only; a suffix is replaced by appending the new entries after the old ones. <p>Invariants, also across a power loss: a segment gets its final name only once its header and the whole previous segment are synced; segment numbers have no gaps; segments are deleted oldest first. So only the last segment can end in a torn write. <p>Used by one thread at a time.
  */
 public final class Wal implements LogStore {
     /**
@@ -33,18 +33,18 @@ public final class Wal implements LogStore {
     /**
  * The next segment is preallocated once 1/N of the current one is written.
  */
-    private static final int STARTED = 8;
+    private static final int PREALLOCATE_DIVISOR = 8;
 
     private static final Logger LOG = LoggerFactory.getLogger(Wal.class);
 
     private final LogDirectory directory;
     private final int segmentBytes;
     private final ByteBuffer buffer;
-    private final List<Recovery.Segment> sealed = new ArrayList<>();
+    private final List<WalRecovery.Segment> sealed = new ArrayList<>();
     private final boolean torn;
     private Recovered recovered = Recovered.NOTHING;
-    private List<Recovery.Segment> found = List.of();
-    private long older;
+    private List<WalRecovery.Segment> recoveredSegments = List.of();
+    private long lastReplayIndex;
     private SegmentName current = new SegmentName(0, 0);
     private RecordWriter writer;
     private HardState hardState = HardState.INITIAL;
@@ -78,9 +78,9 @@ public final class Wal implements LogStore {
         this.segmentBytes = segmentBytes;
         this.buffer = ByteBuffer.allocateDirect(Math.min(segmentBytes, BUFFER_BYTES));
         try {
-            var log = Recovery.read(directory, rules, newestBytes);
+            var log = WalRecovery.read(directory, rules, newestBytes);
             this.torn = log != null && log.torn();
-            this.writer = log == null ? first() : take(log);
+            this.writer = log == null ? first() : resume(log);
         } catch (IOException | RuntimeException e) {
             directory.close();
             throw e;
@@ -95,9 +95,9 @@ public final class Wal implements LogStore {
     }
 
     @Override
-    public void replay(long from, Consumer<Entry> reader) throws IOException {
-        if (from <= older) {
-            Recovery.replay(directory, found, new Recovery.Stretch(from, older, reader));
+    public void replay(long from, Consumer<RaftEntry> reader) throws IOException {
+        if (from <= lastReplayIndex) {
+            WalRecovery.replay(directory, recoveredSegments, new WalRecovery.ReplayRange(from, lastReplayIndex, reader));
         }
     }
 
@@ -115,7 +115,7 @@ public final class Wal implements LogStore {
     /**
  * Whether a torn write was truncated when the log was opened.
  */
-    public boolean cutTornTail() {
+    public boolean truncatedTornTail() {
         return torn;
     }
 
@@ -123,7 +123,7 @@ public final class Wal implements LogStore {
  * {@inheritDoc} <p>The hard state is written last, so its commit index is never recovered without the entries.
  */
     @Override
-    public void append(@Nullable HardState newState, List<Entry> entries) throws IOException {
+    public void append(@Nullable HardState newState, List<RaftEntry> entries) throws IOException {
         guarded(
                 () -> {
                     for (var entry : entries) {
@@ -135,7 +135,7 @@ public final class Wal implements LogStore {
                     }
                     writer.write();
                 });
-        if (writer.offset() > writer.file().size() / STARTED) {
+        if (writer.offset() > writer.file().size() / PREALLOCATE_DIVISOR) {
             directory.prepare(segmentBytes);
         }
     }
@@ -161,7 +161,7 @@ public final class Wal implements LogStore {
                 () -> {
                     hardState = newState;
                     last = position;
-                    rotate(new WalRecord.Head(true, position, newState), 0);
+                    rotate(new WalRecord.Header(true, position, newState), 0);
                     while (!sealed.isEmpty()) {
                         delete(sealed.removeFirst().name());
                     }
@@ -178,7 +178,7 @@ public final class Wal implements LogStore {
         }
     }
 
-    private void add(Entry entry) throws IOException {
+    private void add(RaftEntry entry) throws IOException {
         if (entry.index() > last.index() + 1) {
             throw new IllegalArgumentException(
                     "entry %d leaves a gap after entry %d".formatted(entry.index(), last.index()));
@@ -189,31 +189,31 @@ public final class Wal implements LogStore {
     }
 
     private void add(WalRecord record) throws IOException {
-        var size = Frame.size(record.length());
+        var size = WalFrame.size(record.length());
         if (writer.offset() + size > writer.file().size()) {
             writer.sync();
-            rotate(new WalRecord.Head(false, last, hardState), size);
+            rotate(new WalRecord.Header(false, last, hardState), size);
         }
         writer.add(record);
     }
 
     /** Seals the current segment, which is synced or of no use any more, and begins the next. */
-    private void rotate(WalRecord.Head head, int room) throws IOException {
+    private void rotate(WalRecord.Header head, int recordBytes) throws IOException {
         writer.file().close();
-        sealed.add(new Recovery.Segment(current, current.firstIndex() - 1, highest));
-        begin(new SegmentName(current.number() + 1, last.index() + 1), head, room);
+        sealed.add(new WalRecovery.Segment(current, current.firstIndex() - 1, highest));
+        begin(new SegmentName(current.number() + 1, last.index() + 1), head, recordBytes);
     }
 
-    private void begin(SegmentName name, WalRecord.Head head, int room) throws IOException {
+    private void begin(SegmentName name, WalRecord.Header head, int recordBytes) throws IOException {
         var chain = head.fresh() ? 0 : writer.previous();
-        var size = Math.max(segmentBytes, Frame.size(head.length()) + room);
+        var size = Math.max(segmentBytes, WalFrame.size(head.length()) + recordBytes);
         writer = create(name, chain, head, size);
         current = name;
         highest = last.index();
         listener.created(name.file());
     }
 
-    private RecordWriter create(SegmentName name, int chain, WalRecord.Head head, int size)
+    private RecordWriter create(SegmentName name, int chain, WalRecord.Header head, int size)
             throws IOException {
         var temporary = name.file() + SegmentName.TEMPORARY;
         var file = directory.create(temporary, size);
@@ -230,35 +230,35 @@ public final class Wal implements LogStore {
         deleteLeftovers();
         current = new SegmentName(0, 1);
         var size = Math.min(segmentBytes, FIRST_SEGMENT_BYTES);
-        return create(current, 0, new WalRecord.Head(true, last, hardState), size);
+        return create(current, 0, new WalRecord.Header(true, last, hardState), size);
     }
 
     /**
  * Adopts the recovered log and repairs its files. This is the first write after opening.
  */
-    private RecordWriter take(Recovery.Found log) throws IOException {
+    private RecordWriter resume(WalRecovery.Result log) throws IOException {
         deleteLeftovers();
         for (var name : log.stale()) {
             delete(name);
         }
         recovered = log.recovered();
-        older = recovered.start().index();
+        lastReplayIndex = recovered.start().index();
         hardState = recovered.hardState();
         last = log.recovered().last();
-        found = log.segments();
+        recoveredSegments = log.segments();
         sealed.addAll(log.segments().subList(0, log.segments().size() - 1));
         highest = log.segments().getLast().highest();
         current = log.last().name();
         if (log.torn()) {
             LOG.info("truncated a torn write at the end of {}/{}", directory.name(), current.file());
         }
-        return mend(log.last());
+        return repairTail(log.last());
     }
 
     /**
  * Rewrites the last segment from its last known synced offset: the data just read may exist only in the page cache, even after a failed sync.
  */
-    private RecordWriter mend(SegmentScan scan) throws IOException {
+    private RecordWriter repairTail(SegmentReader scan) throws IOException {
         var tail = scan.tail();
         var file = directory.open(current.file());
         try {

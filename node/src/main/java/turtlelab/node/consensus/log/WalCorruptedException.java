@@ -11,12 +11,12 @@ public final class WalCorruptedException extends IOException {
 
     /**
  * 
- * @param place the path of the file
+ * @param path the path of the file
  * @param offset the offset of the first damaged record
  */
-    public WalCorruptedException(String place, long offset, String what) {
+    public WalCorruptedException(String path, long offset, String reason) {
         super(
                 "write-ahead log damaged: %s at offset %d: %s. Nothing was changed. %s"
-                        .formatted(place, offset, what, DataLossException.REPAIR));
+                        .formatted(path, offset, reason, DataLossException.REPAIR));
     }
 }

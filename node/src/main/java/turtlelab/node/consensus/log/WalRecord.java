@@ -3,13 +3,13 @@ package turtlelab.node.consensus.log;
 import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
 /**
- * A WAL record. Each segment has exactly one {@link Head}, as its first record.
+ * A WAL record. Each segment has exactly one {@link Header}, as its first record.
  */
 sealed interface WalRecord {
     /**
@@ -17,7 +17,7 @@ sealed interface WalRecord {
  * @param fresh whether the log restarts after {@code previous}, making older segments obsolete
  * @param previous the last entry before this segment
  */
-    record Head(boolean fresh, LogPosition previous, HardState hardState) implements WalRecord {}
+    record Header(boolean fresh, LogPosition previous, HardState hardState) implements WalRecord {}
 
     /** A new hard state. */
     record State(HardState hardState) implements WalRecord {}
@@ -25,7 +25,7 @@ sealed interface WalRecord {
     /**
  * A log entry, which replaces any existing suffix from its index.
  */
-    record Logged(Entry entry) implements WalRecord {}
+    record Logged(RaftEntry entry) implements WalRecord {}
 
     int HEAD = 1;
     int STATE = 2;
@@ -34,7 +34,7 @@ sealed interface WalRecord {
 
     default int type() {
         return switch (this) {
-            case Head _ -> HEAD;
+            case Header _ -> HEAD;
             case State _ -> STATE;
             case Logged _ -> ENTRY;
         };
@@ -43,7 +43,7 @@ sealed interface WalRecord {
     /** Bytes of the payload. */
     default int length() {
         return switch (this) {
-            case Head _ -> 4 + 4 + 16 + 24;
+            case Header _ -> 4 + 4 + 16 + 24;
             case State _ -> 24;
             case Logged(var entry) -> 17 + entry.data().length();
         };
@@ -51,7 +51,7 @@ sealed interface WalRecord {
 
     default void write(ByteBuffer out) {
         switch (this) {
-            case Head(var fresh, var previous, var state) -> {
+            case Header(var fresh, var previous, var state) -> {
                 out.putInt(VERSION).putInt(fresh ? 1 : 0);
                 out.putLong(previous.index()).putLong(previous.term());
                 put(out, state);
@@ -76,21 +76,21 @@ sealed interface WalRecord {
         };
     }
 
-    private static Head head(ByteBuffer in) {
+    private static Header head(ByteBuffer in) {
         var version = in.getInt();
         if (version != VERSION) {
             throw new IllegalArgumentException("unknown version " + version);
         }
-        return new Head(in.getInt() == 1, new LogPosition(in.getLong(), in.getLong()), state(in));
+        return new Header(in.getInt() == 1, new LogPosition(in.getLong(), in.getLong()), state(in));
     }
 
-    private static Entry entry(ByteBuffer in) {
+    private static RaftEntry entry(ByteBuffer in) {
         var index = in.getLong();
         var term = in.getLong();
         var kind = kind(in.get());
         var data = new byte[in.remaining()];
         in.get(data);
-        return new Entry(index, term, kind, Bytes.wrap(data));
+        return new RaftEntry(index, term, kind, Bytes.wrap(data));
     }
 
     private static byte code(EntryKind kind) {

@@ -9,14 +9,14 @@ public class WalRules {
     /**
  * A payload is accepted only if its checksum is valid.
  */
-    public boolean believes(boolean checksumRight) {
-        return checksumRight;
+    public boolean accepts(boolean checksumValid) {
+        return checksumValid;
     }
 
     /**
  * Damage other than a torn write is rejected, never truncated: the data was acknowledged.
  */
-    public boolean refuses(String damage) {
+    public boolean rejects(String damage) {
         return true;
     }
 }

@@ -4,17 +4,17 @@ import java.util.HashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.consensus.raft.Behaviour.Transitions;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 import turtlelab.node.consensus.raft.tally.Quorum;
 
 /**
  * The candidate role: a pre-vote (thesis 9.6), then the election (3.4). Vote requests are sent, and this node's own vote counts, only once that vote is on disk.
  */
-final class Candidate implements Behaviour {
-    private final Core core;
+final class Candidate implements RoleHandler {
+    private final RaftState state;
     private final Transitions transitions;
     private final boolean pre;
     private final boolean transfer;
@@ -33,8 +33,8 @@ final class Candidate implements Behaviour {
         BEHIND
     }
 
-    private Candidate(Core core, Transitions transitions, boolean pre, boolean transfer) {
-        this.core = core;
+    private Candidate(RaftState state, Transitions transitions, boolean pre, boolean transfer) {
+        this.state = state;
         this.transitions = transitions;
         this.pre = pre;
         this.transfer = transfer;
@@ -44,135 +44,135 @@ final class Candidate implements Behaviour {
  * 
  * @param before the previous role: a candidate's late votes still count within the same term
  */
-    static Candidate asking(Core core, Transitions transitions, Behaviour before) {
-        var asking = new Candidate(core, transitions, true, false);
+    static Candidate forPreVote(RaftState state, Transitions transitions, RoleHandler before) {
+        var preCandidate = new Candidate(state, transitions, true, false);
         if (before instanceof Candidate candidate) {
-            asking.earlier = candidate.pre ? candidate.earlier : candidate;
+            preCandidate.earlier = candidate.pre ? candidate.earlier : candidate;
         }
-        return asking;
+        return preCandidate;
     }
 
-    static Candidate standing(Core core, Transitions transitions, boolean transfer) {
-        return new Candidate(core, transitions, false, transfer);
+    static Candidate forElection(RaftState state, Transitions transitions, boolean transfer) {
+        return new Candidate(state, transitions, false, transfer);
     }
 
     /**
  * Sends the vote requests. A single voter wins as soon as its own vote counts.
  */
     void begin() {
-        for (var voter : core.voters()) {
-            if (!voter.equals(core.self())) {
-                core.out.send(request(voter));
+        for (var voter : state.voters()) {
+            if (!voter.equals(state.self())) {
+                state.out.send(request(voter));
             }
         }
         if (pre) {
             begun = true;
-            answered(core.self(), true);
+            recordVote(state.self(), true);
         } else {
             persisted();
         }
     }
 
     @Override
-    public Role role() {
-        return pre ? Role.PRE_CANDIDATE : Role.CANDIDATE;
+    public RaftRole role() {
+        return pre ? RaftRole.PRE_CANDIDATE : RaftRole.CANDIDATE;
     }
 
     @Override
     public void tick() {
-        if (begun && core.timer.tick()) {
+        if (begun && state.timer.tick()) {
             transitions.campaign(false);
         }
     }
 
     @Override
     public void persisted() {
-        if (!begun && core.rules.ownVoteCounts(core.voteIsOnDisk())) {
+        if (!begun && state.rules.ownVoteCounts(state.voteIsOnDisk())) {
             begun = true;
-            core.timer.reset();
-            answered(core.self(), true);
+            state.timer.reset();
+            recordVote(state.self(), true);
         }
     }
 
     @Override
-    public void received(Message message) {
-        if (message instanceof Message.PreVoteAnswer answer && pre) {
-            answered(answer.from(), answer.granted());
-        } else if (message instanceof Message.VoteAnswer answer) {
-            voted(answer);
+    public void received(RaftMessage message) {
+        if (message instanceof RaftMessage.PreVoteResponse response && pre) {
+            recordVote(response.from(), response.granted());
+        } else if (message instanceof RaftMessage.VoteResponse response) {
+            voted(response);
         }
     }
 
     /**
  * Handles a rival in this term, which may split the vote. The candidate with the best log, then the lowest ID, retries soon. The others wait, to avoid another split.
  */
-    void rivalledBy(Message.VoteRequest rival) {
+    void rivalledBy(RaftMessage.VoteRequest rival) {
         if (pre || rank == Rank.BEHIND) {
             return;
         }
-        var own = core.log.last();
+        var own = state.log.last();
         boolean isFirst =
                 own.equals(rival.last())
-                        ? core.self().compareTo(rival.from()) < 0
-                        : core.rules.upToDate(own, rival.last());
+                        ? state.self().compareTo(rival.from()) < 0
+                        : state.rules.upToDate(own, rival.last());
         if (!isFirst && rank == Rank.FIRST) {
-            core.timer.reset();
+            state.timer.reset();
         }
         rank = isFirst ? Rank.FIRST : Rank.BEHIND;
     }
 
     @Override
-    public void proposed(Input.Proposed proposal) {
-        core.out.refused(proposal.id(), Refusal.NO_LEADER);
+    public void proposed(RaftInput.Proposed proposal) {
+        state.out.refused(proposal.id(), RaftRefusal.NO_LEADER);
     }
 
     @Override
-    public void changeProposed(Input.ChangeProposed proposal) {
-        core.out.refused(proposal.id(), Refusal.NO_LEADER);
+    public void changeProposed(RaftInput.ChangeProposed proposal) {
+        state.out.refused(proposal.id(), RaftRefusal.NO_LEADER);
     }
 
     @Override
-    public void readAsked(long id) {
-        core.out.refused(id, Refusal.NO_LEADER);
+    public void readRequested(long id) {
+        state.out.refused(id, RaftRefusal.NO_LEADER);
     }
 
-    private void voted(Message.VoteAnswer answer) {
+    private void voted(RaftMessage.VoteResponse response) {
         if (!pre) {
-            answered(answer.from(), answer.granted());
+            recordVote(response.from(), response.granted());
             // A pre-vote does not disrupt a rival that has won after all.
-            if (!answer.granted() && rank == Rank.FIRST && core.config.preVote()) {
-                core.timer.hurry();
+            if (!response.granted() && rank == Rank.FIRST && state.config.preVote()) {
+                state.timer.shorten();
             }
-        } else if (earlier != null && answer.granted()) {
-            earlier.answered(answer.from(), true);
+        } else if (earlier != null && response.granted()) {
+            earlier.recordVote(response.from(), true);
         }
     }
 
-    private void answered(MemberId voter, boolean yes) {
-        if (!core.voters().contains(voter)) {
+    private void recordVote(MemberId voter, boolean yes) {
+        if (!state.voters().contains(voter)) {
             return;
         }
         (yes ? granted : refused).add(voter);
-        switch (Quorum.vote(core.voters().size(), granted.size(), refused.size())) {
+        switch (Quorum.vote(state.voters().size(), granted.size(), refused.size())) {
             case WON -> won();
-            case LOST -> transitions.follow(core.term(), MemberId.NONE);
+            case LOST -> transitions.becomeFollower(state.term(), MemberId.NONE);
             case PENDING -> {}
         }
     }
 
     private void won() {
         if (pre) {
-            transitions.stand(false);
+            transitions.becomeCandidate(false);
         } else {
-            transitions.lead();
+            transitions.becomeLeader();
         }
     }
 
-    private Message request(MemberId voter) {
-        var self = core.self();
-        var last = core.log.last();
+    private RaftMessage request(MemberId voter) {
+        var self = state.self();
+        var last = state.log.last();
         return pre
-                ? new Message.PreVoteRequest(self, voter, core.term() + 1, last)
-                : new Message.VoteRequest(self, voter, core.term(), last, transfer);
+                ? new RaftMessage.PreVoteRequest(self, voter, state.term() + 1, last)
+                : new RaftMessage.VoteRequest(self, voter, state.term(), last, transfer);
     }
 }

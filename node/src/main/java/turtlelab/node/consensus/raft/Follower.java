@@ -2,26 +2,26 @@ package turtlelab.node.consensus.raft;
 
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.consensus.raft.Behaviour.Transitions;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 
 /**
  * The follower role: replicates the leader's log, forwards proposals and reads, and campaigns after an election timeout.
  */
-final class Follower implements Behaviour {
-    private final Core core;
+final class Follower implements RoleHandler {
+    private final RaftState state;
     private final Transitions transitions;
     private final ForwardedReads reads;
 
-    private long acknowledge = -1;
-    private boolean standsWhenApplied;
+    private long ackIndex = -1;
+    private boolean campaignWhenApplied;
 
-    Follower(Core core, Transitions transitions) {
-        this.core = core;
+    Follower(RaftState state, Transitions transitions) {
+        this.state = state;
         this.transitions = transitions;
-        this.reads = new ForwardedReads(core);
+        this.reads = new ForwardedReads(state);
     }
 
     /**
@@ -29,87 +29,87 @@ final class Follower implements Behaviour {
  */
     void leaderChanged(boolean newTerm) {
         if (newTerm) {
-            acknowledge = -1;
-            standsWhenApplied = false;
+            ackIndex = -1;
+            campaignWhenApplied = false;
         }
         reads.leaderChanged();
     }
 
     @Override
-    public Role role() {
-        var peer = core.membership().find(core.self());
-        return peer.isPresent() && peer.get().learner() ? Role.LEARNER : Role.FOLLOWER;
+    public RaftRole role() {
+        var peer = state.membership().find(state.self());
+        return peer.isPresent() && peer.get().learner() ? RaftRole.LEARNER : RaftRole.FOLLOWER;
     }
 
     @Override
     public void tick() {
         reads.tick();
-        if (!core.timer.tick()) {
+        if (!state.timer.tick()) {
             return;
         }
-        if (core.mayCampaign()) {
+        if (state.mayCampaign()) {
             transitions.campaign(false);
         } else {
-            core.leader(MemberId.NONE);
+            state.leader(MemberId.NONE);
             reads.leaderChanged();
         }
     }
 
     @Override
-    public int ticksToDuty() {
-        return reads.areAsked() ? 1 : Math.max(1, core.timer.timeout() - core.timer.elapsed());
+    public int ticksUntilDue() {
+        return reads.hasInFlight() ? 1 : Math.max(1, state.timer.timeout() - state.timer.elapsed());
     }
 
     @Override
-    public void received(Message message) {
+    public void received(RaftMessage message) {
         switch (message) {
-            case Message.Append append -> {
-                hear(append);
-                if (!core.isFull()) {
+            case RaftMessage.AppendEntries append -> {
+                recordContact(append);
+                if (!state.isFull()) {
                     append(append);
                 }
             }
-            case Message.Heartbeat beat -> {
-                hear(beat);
+            case RaftMessage.Heartbeat beat -> {
+                recordContact(beat);
                 heartbeat(beat);
             }
-            case Message.SnapshotOffer offer -> {
-                hear(offer);
+            case RaftMessage.SnapshotOffer offer -> {
+                recordContact(offer);
                 offered(offer);
             }
-            case Message.SnapshotChunk chunk -> {
-                hear(chunk);
-                core.out.snapshotTraffic(chunk);
+            case RaftMessage.SnapshotChunk chunk -> {
+                recordContact(chunk);
+                state.out.snapshotTraffic(chunk);
             }
-            case Message.TimeoutNow now -> standNow(now);
-            case Message.ReadAnswer answer -> reads.answered(answer);
+            case RaftMessage.TimeoutNow now -> campaignNow(now);
+            case RaftMessage.ReadIndexResponse response -> reads.onResponse(response);
             default -> {}
         }
     }
 
     @Override
-    public void proposed(Input.Proposed proposal) {
-        var leader = core.leader();
+    public void proposed(RaftInput.Proposed proposal) {
+        var leader = state.leader();
         if (leader.isNone()) {
-            core.out.refused(proposal.id(), Refusal.NO_LEADER);
+            state.out.refused(proposal.id(), RaftRefusal.NO_LEADER);
         } else {
-            core.out.send(
-                    new Message.ForwardedCommands(
-                            core.self(), leader, core.term(), proposal.id(), proposal.commands()));
+            state.out.send(
+                    new RaftMessage.ForwardedCommands(
+                            state.self(), leader, state.term(), proposal.id(), proposal.commands()));
         }
     }
 
     @Override
-    public void changeProposed(Input.ChangeProposed proposal) {
-        var leader = core.leader();
+    public void changeProposed(RaftInput.ChangeProposed proposal) {
+        var leader = state.leader();
         if (leader.isNone()) {
-            core.out.refused(proposal.id(), Refusal.NO_LEADER);
+            state.out.refused(proposal.id(), RaftRefusal.NO_LEADER);
         } else {
-            core.out.send(
-                    new Message.ForwardedChange(
-                            core.self(),
+            state.out.send(
+                    new RaftMessage.ForwardedChange(
+                            state.self(),
                             leader,
-                            core.term(),
+                            state.term(),
                             proposal.id(),
                             proposal.change(),
                             proposal.context()));
@@ -117,24 +117,24 @@ final class Follower implements Behaviour {
     }
 
     @Override
-    public void readAsked(long id) {
+    public void readRequested(long id) {
         reads.add(id);
     }
 
     @Override
     public void applied() {
-        if (core.voters().size() == 1 && core.mayCampaign()) {
-            core.timer.expire();
+        if (state.voters().size() == 1 && state.mayCampaign()) {
+            state.timer.expire();
         }
-        if (standsWhenApplied && core.mayCampaign()) {
-            standsWhenApplied = false;
+        if (campaignWhenApplied && state.mayCampaign()) {
+            campaignWhenApplied = false;
             transitions.campaign(true);
         }
     }
 
     @Override
     public void snapshotInstalled(long index) {
-        acknowledge = Math.max(acknowledge, index);
+        ackIndex = Math.max(ackIndex, index);
     }
 
     /**
@@ -142,9 +142,9 @@ final class Follower implements Behaviour {
  */
     @Override
     public void unreachable(MemberId peer) {
-        if (peer.equals(core.leader())) {
-            core.leader(MemberId.NONE);
-            core.timer.hurry();
+        if (peer.equals(state.leader())) {
+            state.leader(MemberId.NONE);
+            state.timer.shorten();
             reads.leaderChanged();
         }
     }
@@ -152,99 +152,99 @@ final class Follower implements Behaviour {
     @Override
     public void flush() {
         reads.flush();
-        if (acknowledge >= 0 && !core.leader().isNone()) {
-            core.out.send(
-                    new Message.AppendAccepted(
-                            core.self(), core.leader(), core.term(), acknowledge));
+        if (ackIndex >= 0 && !state.leader().isNone()) {
+            state.out.send(
+                    new RaftMessage.AppendAccepted(
+                            state.self(), state.leader(), state.term(), ackIndex));
         }
-        acknowledge = -1;
+        ackIndex = -1;
     }
 
     @Override
     public void leave() {
-        core.leader(MemberId.NONE);
+        state.leader(MemberId.NONE);
         reads.leaderChanged();
     }
 
-    private void hear(Message fromLeader) {
-        core.timer.reset();
-        if (core.leader().isNone()) {
-            core.leader(fromLeader.from());
+    private void recordContact(RaftMessage fromLeader) {
+        state.timer.reset();
+        if (state.leader().isNone()) {
+            state.leader(fromLeader.from());
             reads.leaderChanged();
         }
     }
 
-    private void append(Message.Append append) {
-        var fresh = behindCommit(append);
-        if (!core.rules.previousMatches(core.log, fresh.previous())) {
-            refuse(fresh);
+    private void append(RaftMessage.AppendEntries append) {
+        var fresh = skipCommitted(append);
+        if (!state.rules.previousMatches(state.log, fresh.previous())) {
+            reject(fresh);
             return;
         }
-        long firstNew = core.rules.firstNew(core.log, fresh);
+        long firstNew = state.rules.firstNew(state.log, fresh);
         if (firstNew > 0) {
             int known = (int) (firstNew - fresh.previous().index() - 1);
-            core.replace(fresh.entries().subList(known, fresh.entries().size()));
+            state.replace(fresh.entries().subList(known, fresh.entries().size()));
         }
-        acknowledge = Math.max(acknowledge, fresh.lastIndex());
-        core.commitTo(Math.min(fresh.commit(), fresh.lastIndex()));
+        ackIndex = Math.max(ackIndex, fresh.lastIndex());
+        state.commitTo(Math.min(fresh.commit(), fresh.lastIndex()));
     }
 
     /**
  * Skips the entries of a stale append that are committed here, since every leader has them.
  */
-    private Message.Append behindCommit(Message.Append append) {
-        long commit = core.commit();
+    private RaftMessage.AppendEntries skipCommitted(RaftMessage.AppendEntries append) {
+        long commit = state.commit();
         if (append.previous().index() >= commit) {
             return append;
         }
         int known = (int) Math.min(commit - append.previous().index(), append.entries().size());
-        return new Message.Append(
+        return new RaftMessage.AppendEntries(
                 append.from(),
                 append.to(),
                 append.term(),
-                new LogPosition(commit, core.log.term(commit)),
+                new LogPosition(commit, state.log.term(commit)),
                 append.entries().subList(known, append.entries().size()),
                 append.commit());
     }
 
-    private void refuse(Message.Append append) {
+    private void reject(RaftMessage.AppendEntries append) {
         var previous = append.previous();
-        var hint = core.log.lastUpTo(previous.index(), previous.term());
-        core.out.send(
-                new Message.AppendRefused(
-                        core.self(), append.from(), core.term(), previous.index(), hint));
+        var hint = state.log.lastUpTo(previous.index(), previous.term());
+        state.out.send(
+                new RaftMessage.AppendRefused(
+                        state.self(), append.from(), state.term(), previous.index(), hint));
     }
 
-    private void heartbeat(Message.Heartbeat beat) {
-        core.commitTo(beat.commit());
+    private void heartbeat(RaftMessage.Heartbeat beat) {
+        state.commitTo(beat.commit());
         if (beat.round() > 0) {
-            core.out.send(
-                    new Message.HeartbeatAnswer(
-                            core.self(), beat.from(), core.term(), beat.round()));
+            state.out.send(
+                    new RaftMessage.HeartbeatResponse(
+                            state.self(), beat.from(), state.term(), beat.round()));
         }
     }
 
-    private void offered(Message.SnapshotOffer offer) {
-        if (core.rules.wantsSnapshot(offer.mark(), core.commit())) {
-            core.out.snapshotTraffic(offer);
+    private void offered(RaftMessage.SnapshotOffer offer) {
+        if (state.rules.wantsSnapshot(offer.metadata(), state.commit())) {
+            state.out.snapshotTraffic(offer);
             return;
         }
-        acknowledge = Math.max(acknowledge, core.commit());
-        core.out.send(
-                new Message.SnapshotAnswer(
-                        core.self(),
+        ackIndex = Math.max(ackIndex, state.commit());
+        state.out.send(
+                new RaftMessage.SnapshotResponse(
+                        state.self(),
                         offer.from(),
-                        core.term(),
+                        state.term(),
                         offer.transfer(),
-                        Message.SnapshotAnswer.Stage.REJECTED,
+                        RaftMessage.SnapshotResponse.Stage.REJECTED,
                         0));
     }
 
-    private void standNow(Message.TimeoutNow now) {
-        if (core.mayCampaign()) {
+    private void campaignNow(RaftMessage.TimeoutNow now) {
+        if (state.mayCampaign()) {
             transitions.campaign(true);
-        } else if (now.from().equals(core.leader())) {
-            standsWhenApplied = true;
+        } else if (now.from().equals(state.leader())) {
+            campaignWhenApplied = true;
         }
     }
 }

@@ -2,57 +2,57 @@ package turtlelab.node.consensus.raft;
 
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
 
 /**
  * A follower's pending ReadIndex requests. Waiting reads share the next request to the leader.
  */
 final class ForwardedReads {
-    private final Core core;
+    private final RaftState state;
     private final List<Long> waiting = new ArrayList<>();
-    private final List<Long> asked = new ArrayList<>();
+    private final List<Long> inFlight = new ArrayList<>();
     private long request;
     private int ticksWaited;
 
-    ForwardedReads(Core core) {
-        this.core = core;
+    ForwardedReads(RaftState state) {
+        this.state = state;
     }
 
     void add(long id) {
-        if (core.leader().isNone()) {
-            core.out.refused(id, Refusal.NO_LEADER);
-        } else if (waiting.size() >= core.config.limits().waitingReads()) {
-            core.out.refused(id, Refusal.OVERLOADED);
+        if (state.leader().isNone()) {
+            state.out.refused(id, RaftRefusal.NO_LEADER);
+        } else if (waiting.size() >= state.config.limits().waitingReads()) {
+            state.out.refused(id, RaftRefusal.OVERLOADED);
         } else {
             waiting.add(id);
         }
     }
 
-    boolean areAsked() {
-        return !asked.isEmpty();
+    boolean hasInFlight() {
+        return !inFlight.isEmpty();
     }
 
     /** A request may be lost: it is repeated after a heartbeat interval. */
     void tick() {
-        if (!asked.isEmpty() && ++ticksWaited >= core.config.heartbeatTicks()) {
+        if (!inFlight.isEmpty() && ++ticksWaited >= state.config.heartbeatTicks()) {
             send();
         }
     }
 
     void flush() {
-        if (asked.isEmpty() && !waiting.isEmpty()) {
-            asked.addAll(waiting);
+        if (inFlight.isEmpty() && !waiting.isEmpty()) {
+            inFlight.addAll(waiting);
             waiting.clear();
-            request = core.nextRequest();
+            request = state.nextRequest();
             send();
         }
     }
 
-    void answered(Message.ReadAnswer answer) {
-        if (answer.id() == request) {
-            asked.forEach(id -> core.out.readPoint(id, answer.index()));
-            asked.clear();
+    void onResponse(RaftMessage.ReadIndexResponse response) {
+        if (response.id() == request) {
+            inFlight.forEach(id -> state.out.readIndex(id, response.index()));
+            inFlight.clear();
         }
     }
 
@@ -60,18 +60,18 @@ final class ForwardedReads {
  * Called when the leader changes or is lost.
  */
     void leaderChanged() {
-        if (core.leader().isNone()) {
-            asked.addAll(waiting);
-            asked.forEach(id -> core.out.refused(id, Refusal.NO_LEADER));
-            asked.clear();
+        if (state.leader().isNone()) {
+            inFlight.addAll(waiting);
+            inFlight.forEach(id -> state.out.refused(id, RaftRefusal.NO_LEADER));
+            inFlight.clear();
             waiting.clear();
-        } else if (!asked.isEmpty()) {
+        } else if (!inFlight.isEmpty()) {
             send();
         }
     }
 
     private void send() {
         ticksWaited = 0;
-        core.out.send(new Message.ReadRequest(core.self(), core.leader(), core.term(), request));
+        state.out.send(new RaftMessage.ReadIndexRequest(state.self(), state.leader(), state.term(), request));
     }
 }

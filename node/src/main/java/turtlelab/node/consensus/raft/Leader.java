@@ -6,13 +6,13 @@ import java.util.Map;
 import java.util.Optional;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
-import turtlelab.node.consensus.Role;
-import turtlelab.node.consensus.raft.Behaviour.Transitions;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
+import turtlelab.node.consensus.RaftRole;
+import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 import turtlelab.node.consensus.raft.tally.Progress;
 import turtlelab.node.consensus.raft.tally.ReadQueue;
 import turtlelab.node.consensus.wire.ChangeCodec;
@@ -20,37 +20,37 @@ import turtlelab.node.consensus.wire.ChangeCodec;
 /**
  * The leader role: orders and replicates proposals, commits them on a quorum, and confirms reads.
  */
-final class Leader implements Behaviour {
-    private final Core core;
+final class Leader implements RoleHandler {
+    private final RaftState state;
     private final Transitions transitions;
-    private final Handover handover;
+    private final LeadershipTransfer transfer;
     private final Replication replication;
     private final ReadQueue reads;
     private long pendingChange;
     private long uncommittedBytes;
-    private int ticksToBeat;
+    private int ticksToHeartbeat;
     private int ticksToCheck;
 
     /** Ticks without a completed sync while the other voters have committed past this disk. */
     private int stalledTicks;
 
-    Leader(Core core, Transitions transitions, Handover handover) {
-        this.core = core;
+    Leader(RaftState state, Transitions transitions, LeadershipTransfer transfer) {
+        this.state = state;
         this.transitions = transitions;
-        this.handover = handover;
-        this.replication = new Replication(core);
-        this.reads = new ReadQueue(core.config.limits().waitingReads());
-        this.ticksToBeat = core.config.heartbeatTicks();
-        this.ticksToCheck = core.config.electionTicks();
+        this.transfer = transfer;
+        this.replication = new Replication(state);
+        this.reads = new ReadQueue(state.config.limits().waitingReads());
+        this.ticksToHeartbeat = state.config.heartbeatTicks();
+        this.ticksToCheck = state.config.electionTicks();
     }
 
     /**
  * Accounts for inherited uncommitted entries and appends a no-op in its term (thesis 3.6.2).
  */
     void begin() {
-        pendingChange = core.log.lastIndex();
-        for (long index = core.commit() + 1; index <= core.log.lastIndex(); index++) {
-            uncommittedBytes += core.log.get(index).size();
+        pendingChange = state.log.lastIndex();
+        for (long index = state.commit() + 1; index <= state.log.lastIndex(); index++) {
+            uncommittedBytes += state.log.get(index).size();
         }
         append(EntryKind.EMPTY, Bytes.EMPTY);
     }
@@ -60,97 +60,97 @@ final class Leader implements Behaviour {
     }
 
     @Override
-    public int ticksToDuty() {
-        return Math.min(ticksToBeat, ticksToCheck);
+    public int ticksUntilDue() {
+        return Math.min(ticksToHeartbeat, ticksToCheck);
     }
 
-    boolean snapshotUnderWay() {
-        return replication.snapshotUnderWay();
+    boolean isSendingSnapshot() {
+        return replication.isSendingSnapshot();
     }
 
     @Override
-    public Role role() {
-        return Role.LEADER;
+    public RaftRole role() {
+        return RaftRole.LEADER;
     }
 
     @Override
     public void tick() {
         if (--ticksToCheck <= 0) {
-            ticksToCheck = core.config.electionTicks();
-            if (!quorumStillThere()) {
-                transitions.follow(core.term(), MemberId.NONE);
+            ticksToCheck = state.config.electionTicks();
+            if (!checkQuorum()) {
+                transitions.becomeFollower(state.term(), MemberId.NONE);
                 return;
             }
         }
-        peers().values().forEach(peer -> peer.tick(core.config.electionTicks()));
-        stalledTicks = core.commit() > core.disk.persisted() ? stalledTicks + 1 : 0;
-        if (--ticksToBeat <= 0) {
-            if (stalledTicks >= core.config.electionTicks()) {
+        peers().values().forEach(peer -> peer.tick(state.config.electionTicks()));
+        stalledTicks = state.commit() > state.unstable.persisted() ? stalledTicks + 1 : 0;
+        if (--ticksToHeartbeat <= 0) {
+            if (stalledTicks >= state.config.electionTicks()) {
                 // It cannot apply, so it can serve neither reads nor keepalives; the others can.
-                leaveToTheBest();
-                transitions.follow(core.term(), MemberId.NONE);
+                transferToBestVoter();
+                transitions.becomeFollower(state.term(), MemberId.NONE);
                 return;
             }
-            ticksToBeat = core.config.heartbeatTicks();
+            ticksToHeartbeat = state.config.heartbeatTicks();
             replication.tick();
-            replication.beat();
-            peers().forEach(this::handOverTo);
+            replication.broadcastHeartbeat();
+            peers().forEach(this::maybeSendTimeoutNow);
         }
     }
 
     @Override
-    public void received(Message message) {
+    public void received(RaftMessage message) {
         var progress = replication.of(message.from());
         if (progress == null) {
             return;
         }
-        progress.heard();
+        progress.markActive();
         switch (message) {
-            case Message.AppendAccepted accepted -> accepted(progress, accepted);
-            case Message.AppendRefused refused -> {
+            case RaftMessage.AppendAccepted accepted -> accepted(progress, accepted);
+            case RaftMessage.AppendRefused refused -> {
                 var hint = refused.hint();
-                long meet = core.log.lastUpTo(hint.index(), hint.term()).index();
-                progress.refused(refused.previous(), Math.min(meet, hint.index()));
+                long matchHint = state.log.lastUpTo(hint.index(), hint.term()).index();
+                progress.rejected(refused.previous(), Math.min(matchHint, hint.index()));
             }
-            case Message.HeartbeatAnswer answer -> {
-                progress.answeredRound(answer.round());
+            case RaftMessage.HeartbeatResponse response -> {
+                progress.ackRound(response.round());
                 confirmReads();
             }
-            case Message.ReadRequest request -> ask(request.from(), request.id());
-            case Message.SnapshotAnswer answer -> core.out.snapshotTraffic(answer);
+            case RaftMessage.ReadIndexRequest request -> queueRead(request.from(), request.id());
+            case RaftMessage.SnapshotResponse response -> state.out.snapshotTraffic(response);
             default -> {}
         }
     }
 
     @Override
-    public void proposed(Input.Proposed proposal) {
-        propose(proposal.commands()).ifPresent(refusal -> core.out.refused(proposal.id(), refusal));
+    public void proposed(RaftInput.Proposed proposal) {
+        propose(proposal.commands()).ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
     }
 
     @Override
-    public void changeProposed(Input.ChangeProposed proposal) {
+    public void changeProposed(RaftInput.ChangeProposed proposal) {
         change(proposal.change(), proposal.context())
-                .ifPresent(refusal -> core.out.refused(proposal.id(), refusal));
+                .ifPresent(refusal -> state.out.refused(proposal.id(), refusal));
     }
 
     @Override
-    public void readAsked(long id) {
-        ask(core.self(), id);
+    public void readRequested(long id) {
+        queueRead(state.self(), id);
     }
 
     /**
  * Appends commands, or returns why they are rejected.
  */
-    Optional<Refusal> propose(List<Bytes> commands) {
-        if (handover.pending()) {
-            return Optional.of(Refusal.NO_LEADER);
+    Optional<RaftRefusal> propose(List<Bytes> commands) {
+        if (transfer.pending()) {
+            return Optional.of(RaftRefusal.NO_LEADER);
         }
         long size = commands.stream().mapToLong(Bytes::length).sum();
-        var limits = core.config.limits();
+        var limits = state.config.limits();
         boolean tooMuch =
                 uncommittedBytes > 0 && uncommittedBytes + size > limits.uncommittedBytes();
-        if (tooMuch || core.commit() - core.applied() > limits.unappliedEntries()) {
-            return Optional.of(Refusal.OVERLOADED);
+        if (tooMuch || state.commit() - state.applied() > limits.unappliedEntries()) {
+            return Optional.of(RaftRefusal.OVERLOADED);
         }
         commands.forEach(command -> append(EntryKind.COMMAND, command));
         return Optional.empty();
@@ -159,33 +159,33 @@ final class Leader implements Behaviour {
     /**
  * Appends a membership change, or returns why it is rejected.
  */
-    Optional<Refusal> change(MembershipChange change, Bytes context) {
-        if (handover.pending()) {
-            return Optional.of(Refusal.NO_LEADER);
+    Optional<RaftRefusal> change(MembershipChange change, Bytes context) {
+        if (transfer.pending()) {
+            return Optional.of(RaftRefusal.NO_LEADER);
         }
-        if (!core.rules.mayChange(pendingChange, core.applied()) || !committedInTerm()) {
-            return Optional.of(Refusal.CHANGE_IN_PROGRESS);
+        if (!state.rules.mayChange(pendingChange, state.applied()) || !committedInTerm()) {
+            return Optional.of(RaftRefusal.CHANGE_IN_PROGRESS);
         }
         append(EntryKind.MEMBERSHIP, ChangeCodec.encode(change, context));
-        pendingChange = core.log.lastIndex();
+        pendingChange = state.log.lastIndex();
         return Optional.empty();
     }
 
     /**
  * Starts a leadership transfer, or returns why it is rejected.
  */
-    Optional<Refusal> transfer(long id, MemberId to) {
+    Optional<RaftRefusal> transfer(long id, MemberId to) {
         var progress = replication.of(to);
-        if (handover.pending()) {
-            return Optional.of(Refusal.OVERLOADED);
+        if (transfer.pending()) {
+            return Optional.of(RaftRefusal.OVERLOADED);
         }
         if (progress == null
-                || !core.membership().isVoter(to)
-                || progress.silentTicks() >= core.config.electionTicks()) {
-            return Optional.of(Refusal.BAD_TRANSFEREE);
+                || !state.membership().isVoter(to)
+                || progress.silentTicks() >= state.config.electionTicks()) {
+            return Optional.of(RaftRefusal.BAD_TRANSFEREE);
         }
-        handover.begin(id, to, core.config.electionTicks());
-        handOverTo(to, progress);
+        transfer.begin(id, to, state.config.electionTicks());
+        maybeSendTimeoutNow(to, progress);
         return Optional.empty();
     }
 
@@ -198,9 +198,9 @@ final class Leader implements Behaviour {
     @Override
     public void applied() {
         replication.syncMembers(true);
-        if (!core.voters().contains(core.self())) {
-            leaveToTheBest();
-            transitions.follow(core.term(), MemberId.NONE);
+        if (!state.voters().contains(state.self())) {
+            transferToBestVoter();
+            transitions.becomeFollower(state.term(), MemberId.NONE);
             return;
         }
         commit();
@@ -218,7 +218,7 @@ final class Leader implements Behaviour {
     /**
  * Resumes probing a follower after a snapshot transfer has succeeded or failed.
  */
-    void snapshotSent(Input.SnapshotSent sent) {
+    void snapshotSent(RaftInput.SnapshotSent sent) {
         var progress = replication.of(sent.to());
         if (progress != null && progress.state() == Progress.State.SNAPSHOT) {
             progress.probe(Math.max(progress.match(), sent.index()) + 1);
@@ -230,8 +230,8 @@ final class Leader implements Behaviour {
 
     @Override
     public void flush() {
-        if (reads.roundWanted() && core.rules.mayRead(core.log.term(core.commit()), core.term())) {
-            reads.open(replication.beat(), core.commit());
+        if (reads.roundWanted() && state.rules.mayRead(state.log.term(state.commit()), state.term())) {
+            reads.open(replication.broadcastHeartbeat(), state.commit());
         }
         confirmReads();
         replication.flush();
@@ -239,93 +239,93 @@ final class Leader implements Behaviour {
 
     @Override
     public void leave() {
-        for (var ask : reads.abandon()) {
-            if (ask.from().equals(core.self())) {
-                core.out.refused(ask.id(), Refusal.NO_LEADER);
+        for (var read : reads.abandon()) {
+            if (read.from().equals(state.self())) {
+                state.out.refused(read.id(), RaftRefusal.NO_LEADER);
             }
         }
     }
 
-    private boolean quorumStillThere() {
-        boolean active = !core.config.checkQuorum() || replication.quorumActive();
-        return core.rules.mayStayLeader(active);
+    private boolean checkQuorum() {
+        boolean active = !state.config.checkQuorum() || replication.quorumActive();
+        return state.rules.mayStayLeader(active);
     }
 
-    private void accepted(Progress progress, Message.AppendAccepted accepted) {
-        if (accepted.match() > core.log.lastIndex()) {
-            core.out.peerInconsistent(
+    private void accepted(Progress progress, RaftMessage.AppendAccepted accepted) {
+        if (accepted.match() > state.log.lastIndex()) {
+            state.out.peerInconsistent(
                     accepted.from() + " has entry " + accepted.match() + " that was never sent");
             return;
         }
         boolean moved = accepted.match() > progress.match();
-        progress.accepted(accepted.match(), core.log.start().index());
+        progress.accepted(accepted.match(), state.log.start().index());
         if (moved) {
             commit();
-            handOverTo(accepted.from(), progress);
+            maybeSendTimeoutNow(accepted.from(), progress);
         }
     }
 
     private void append(EntryKind kind, Bytes data) {
-        var entry = new Entry(core.log.lastIndex() + 1, core.term(), kind, data);
-        core.append(entry);
+        var entry = new RaftEntry(state.log.lastIndex() + 1, state.term(), kind, data);
+        state.append(entry);
         uncommittedBytes += entry.size();
     }
 
     private void commit() {
         long index = replication.quorumMatch();
-        long before = core.commit();
-        if (index <= before || !core.rules.mayCommit(core.log.term(index), core.term())) {
+        long before = state.commit();
+        if (index <= before || !state.rules.mayCommit(state.log.term(index), state.term())) {
             return;
         }
-        core.commitTo(index);
-        for (long committed = before + 1; committed <= core.commit(); committed++) {
-            uncommittedBytes -= core.log.get(committed).size();
+        state.commitTo(index);
+        for (long committed = before + 1; committed <= state.commit(); committed++) {
+            uncommittedBytes -= state.log.get(committed).size();
         }
     }
 
     private boolean committedInTerm() {
-        return core.log.term(core.commit()) == core.term();
+        return state.log.term(state.commit()) == state.term();
     }
 
-    private void ask(MemberId from, long id) {
-        boolean waits = reads.add(new ReadQueue.Ask(from, id));
-        if (!waits && from.equals(core.self())) {
-            core.out.refused(id, Refusal.OVERLOADED);
+    private void queueRead(MemberId from, long id) {
+        boolean waits = reads.add(new ReadQueue.PendingRead(from, id));
+        if (!waits && from.equals(state.self())) {
+            state.out.refused(id, RaftRefusal.OVERLOADED);
         }
     }
 
     private void confirmReads() {
         if (!reads.roundOpen()
-                || !core.rules.readConfirmed(replication.quorumAnswered(reads.round()))) {
+                || !state.rules.readConfirmed(replication.quorumAcked(reads.round()))) {
             return;
         }
-        for (var ask : reads.close()) {
-            if (ask.from().equals(core.self())) {
-                core.out.readPoint(ask.id(), reads.index());
+        for (var read : reads.close()) {
+            if (read.from().equals(state.self())) {
+                state.out.readIndex(read.id(), reads.index());
             } else {
-                core.out.send(
-                        new Message.ReadAnswer(
-                                core.self(), ask.from(), core.term(), ask.id(), reads.index()));
+                state.out.send(
+                        new RaftMessage.ReadIndexResponse(
+                                state.self(), read.from(), state.term(), read.id(), reads.index()));
             }
         }
     }
 
-    private void handOverTo(MemberId peer, Progress progress) {
-        if (handover.isTo(peer) && progress.match() == core.log.lastIndex()) {
-            core.out.send(new Message.TimeoutNow(core.self(), peer, core.term()));
+    private void maybeSendTimeoutNow(MemberId peer, Progress progress) {
+        if (transfer.isTo(peer) && progress.match() == state.log.lastIndex()) {
+            state.out.send(new RaftMessage.TimeoutNow(state.self(), peer, state.term()));
         }
     }
 
     /** Asks the active voter with the longest log to start an election at once. */
-    private void leaveToTheBest() {
+    private void transferToBestVoter() {
         peers().entrySet().stream()
-                .filter(peer -> core.membership().isVoter(peer.getKey()))
+                .filter(peer -> state.membership().isVoter(peer.getKey()))
                 .filter(peer -> peer.getValue().active())
                 .max(Comparator.comparingLong(peer -> peer.getValue().match()))
                 .ifPresent(
                         peer ->
-                                core.out.send(
-                                        new Message.TimeoutNow(
-                                                core.self(), peer.getKey(), core.term())));
+                                state.out.send(
+                                        new RaftMessage.TimeoutNow(
+                                                state.self(), peer.getKey(), state.term())));
     }
 }

@@ -5,78 +5,78 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.HardState;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.StateMachine.RoleChange;
-import turtlelab.node.consensus.Status;
-import turtlelab.node.consensus.raft.Behaviour.Transitions;
+import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.consensus.raft.RoleHandler.Transitions;
 import turtlelab.node.consensus.raft.log.LeaderConflict;
 import turtlelab.node.consensus.raft.log.LogWindow;
-import turtlelab.node.consensus.raft.tally.Glimpse;
+import turtlelab.node.consensus.raft.tally.RaftDebugView;
 import turtlelab.node.consensus.raft.tally.Progress;
 
 /**
- * A pure Raft state machine: {@link #step} takes an input and {@link #ready} returns the resulting work. It is deterministic, with no clock, thread, disk, network or randomness of its own. Stepping several inputs before taking a ready batches their work. Used by one thread. <p>The roles are {@link Follower}, {@link Candidate} and {@link Leader}. They share {@link Core}; the safety rules are in {@link RaftRules}.
+ * A pure Raft state machine: {@link #step} takes an input and {@link #ready} returns the resulting work. It is deterministic, with no clock, thread, disk, network or randomness of its own. Stepping several inputs before taking a ready batches their work. Used by one thread. <p>The roles are {@link Follower}, {@link Candidate} and {@link Leader}. They share {@link RaftState}; the safety rules are in {@link RaftRules}.
  */
 public final class Raft {
-    private final Core core;
-    private final Voting voting;
-    private final Forwards forwards;
-    private final Handover handover;
+    private final RaftState state;
+    private final VoteHandler voteHandler;
+    private final ForwardedProposals forwardedProposals;
+    private final LeadershipTransfer leadershipTransfer;
     private final Transitions transitions = new RoleTransitions();
-    private Behaviour role;
+    private RoleHandler role;
     private RoleChange reported;
 
     /** A term whose leader is ignored because of a {@link LeaderConflict}. */
     private long rejectedTerm = -1;
 
-    public Raft(RaftConfig config, RaftRules rules, RandomGenerator random, RaftStart start) {
-        core = new Core(config, rules, random, start);
-        voting = new Voting(core);
-        forwards = new Forwards(core);
-        handover = new Handover(core.out);
-        role = new Follower(core, transitions);
-        reported = new RoleChange(role.role(), core.term(), MemberId.NONE);
-        hurryFirstElection();
+    public Raft(RaftConfig config, RaftRules rules, RandomGenerator random, RaftInitialState start) {
+        state = new RaftState(config, rules, random, start);
+        voteHandler = new VoteHandler(state);
+        forwardedProposals = new ForwardedProposals(state);
+        leadershipTransfer = new LeadershipTransfer(state.out);
+        role = new Follower(state, transitions);
+        reported = new RoleChange(role.role(), state.term(), MemberId.NONE);
+        shortenFirstTimeout();
     }
 
     /**
  * Applies an input to the in-memory state, without other side effects.
  */
-    public void step(Input input) {
+    public void step(RaftInput input) {
         switch (input) {
-            case Input.Tick _ -> {
+            case RaftInput.Tick _ -> {
                 role.tick();
-                if (leads()) {
-                    handover.tick();
+                if (isLeader()) {
+                    leadershipTransfer.tick();
                 }
             }
-            case Input.Received(var message) -> received(message);
-            case Input.Proposed proposal -> proposed(proposal);
-            case Input.ChangeProposed proposal -> changeProposed(proposal);
-            case Input.ReadAsked(var id) -> readAsked(id);
-            case Input.TransferAsked(var id, var to) -> transferAsked(id, to);
-            case Input.Persisted(var task) -> {
-                core.disk.done(task);
+            case RaftInput.Received(var message) -> received(message);
+            case RaftInput.Proposed proposal -> proposed(proposal);
+            case RaftInput.ChangeProposed proposal -> changeProposed(proposal);
+            case RaftInput.ReadRequested(var id) -> readRequested(id);
+            case RaftInput.TransferRequested(var id, var to) -> transferRequested(id, to);
+            case RaftInput.Persisted(var task) -> {
+                state.unstable.done(task);
                 role.persisted();
             }
-            case Input.Applied(var upTo, var membership) -> {
-                core.applied(upTo, membership);
+            case RaftInput.Applied(var upTo, var membership) -> {
+                state.applied(upTo, membership);
                 role.applied();
             }
-            case Input.SnapshotInstalled(var mark) -> {
-                core.installed(mark);
-                role.snapshotInstalled(mark.index());
+            case RaftInput.SnapshotInstalled(var snapshot) -> {
+                state.installed(snapshot);
+                role.snapshotInstalled(snapshot.index());
             }
-            case Input.SnapshotSent sent -> {
+            case RaftInput.SnapshotSent sent -> {
                 if (role instanceof Leader leader) {
                     leader.snapshotSent(sent);
                 }
             }
-            case Input.PeerUnreachable(var peer) -> role.unreachable(peer);
+            case RaftInput.PeerUnreachable(var peer) -> role.unreachable(peer);
         }
-        if (!core.leader().isNone() && !core.leader().equals(core.self())) {
-            handover.leaderIs(core.leader());
+        if (!state.leader().isNone() && !state.leader().equals(state.self())) {
+            leadershipTransfer.leaderIs(state.leader());
         }
     }
 
@@ -85,136 +85,136 @@ public final class Raft {
  */
     public Ready ready() {
         role.flush();
-        var disk = core.disk.take(core.log, core.hardState());
-        var committed = core.handOut();
-        core.trim(role instanceof Leader leader && leader.snapshotUnderWay() ? 4 : 1);
-        var now = new RoleChange(role.role(), core.term(), core.leader());
+        var disk = state.unstable.take(state.log, state.hardState());
+        var committed = state.takeCommitted();
+        state.trim(role instanceof Leader leader && leader.isSendingSnapshot() ? 4 : 1);
+        var now = new RoleChange(role.role(), state.term(), state.leader());
         var change = now.equals(reported) ? null : now;
         reported = now;
-        return core.out.take(disk, committed, change);
+        return state.out.take(disk, committed, change);
     }
 
     /**
  * Ticks until the first one that may do more than advance a counter; 1 is the next tick.
  */
-    public int ticksToDuty() {
-        return leads() && handover.pending() ? 1 : role.ticksToDuty();
+    public int ticksUntilDue() {
+        return isLeader() && leadershipTransfer.pending() ? 1 : role.ticksUntilDue();
     }
 
-    public boolean leads() {
+    public boolean isLeader() {
         return role instanceof Leader;
     }
 
-    public Status status() {
-        var progress = new TreeMap<MemberId, Status.PeerProgress>();
+    public RaftStatus status() {
+        var progress = new TreeMap<MemberId, RaftStatus.PeerProgress>();
         if (role instanceof Leader leader) {
             leader.peers().forEach((id, peer) -> progress.put(id, statusOf(peer)));
         }
-        return new Status(
-                core.self(),
+        return new RaftStatus(
+                state.self(),
                 role.role(),
-                core.leader(),
-                core.term(),
-                core.commit(),
-                core.applied(),
-                core.log.lastIndex(),
-                core.membership(),
+                state.leader(),
+                state.term(),
+                state.commit(),
+                state.applied(),
+                state.log.lastIndex(),
+                state.membership(),
                 Map.copyOf(progress));
     }
 
     /**
  * Returns a read-only view of the state with at most this many log entries.
  */
-    public Glimpse glimpse(int entries) {
-        long last = core.log.lastIndex();
-        long first = Math.max(core.log.start().index(), last - entries) + 1;
-        var tail = core.log.slice(first, last, Long.MAX_VALUE);
-        return new Glimpse(status(), core.vote(), timer(), tail);
+    public RaftDebugView debugView(int entries) {
+        long last = state.log.lastIndex();
+        long first = Math.max(state.log.start().index(), last - entries) + 1;
+        var tail = state.log.slice(first, last, Long.MAX_VALUE);
+        return new RaftDebugView(status(), state.vote(), timer(), tail);
     }
 
-    private Glimpse.Timer timer() {
-        int election = core.config.electionTicks();
-        int timeout = core.timer.timeout();
+    private RaftDebugView.Timer timer() {
+        int election = state.config.electionTicks();
+        int timeout = state.timer.timeout();
         return role instanceof Leader leader
-                ? new Glimpse.Timer(leader.ticksToDuty(), core.config.heartbeatTicks(), election)
-                : new Glimpse.Timer(timeout - core.timer.elapsed(), timeout, election);
+                ? new RaftDebugView.Timer(leader.ticksUntilDue(), state.config.heartbeatTicks(), election)
+                : new RaftDebugView.Timer(timeout - state.timer.elapsed(), timeout, election);
     }
 
     /** The log in memory, for checks and tools. */
     public LogWindow log() {
-        return core.log;
+        return state.log;
     }
 
     /**
  * The current hard state, which is saved again on graceful shutdown.
  */
     public HardState hardState() {
-        return core.hardState();
+        return state.hardState();
     }
 
-    private static Status.PeerProgress statusOf(Progress peer) {
+    private static RaftStatus.PeerProgress statusOf(Progress peer) {
         boolean snapshot = peer.state() == Progress.State.SNAPSHOT;
-        return new Status.PeerProgress(peer.match(), peer.active(), snapshot);
+        return new RaftStatus.PeerProgress(peer.match(), peer.active(), snapshot);
     }
 
-    private void proposed(Input.Proposed proposal) {
+    private void proposed(RaftInput.Proposed proposal) {
         if (removed()) {
-            core.out.refused(proposal.id(), Refusal.REMOVED);
+            state.out.refused(proposal.id(), RaftRefusal.REMOVED);
         } else {
             role.proposed(proposal);
         }
     }
 
-    private void changeProposed(Input.ChangeProposed proposal) {
+    private void changeProposed(RaftInput.ChangeProposed proposal) {
         if (removed()) {
-            core.out.refused(proposal.id(), Refusal.REMOVED);
+            state.out.refused(proposal.id(), RaftRefusal.REMOVED);
         } else {
             role.changeProposed(proposal);
         }
     }
 
-    private void readAsked(long id) {
+    private void readRequested(long id) {
         if (removed()) {
-            core.out.refused(id, Refusal.REMOVED);
+            state.out.refused(id, RaftRefusal.REMOVED);
         } else {
-            role.readAsked(id);
+            role.readRequested(id);
         }
     }
 
-    private void transferAsked(long id, MemberId to) {
+    private void transferRequested(long id, MemberId to) {
         if (!(role instanceof Leader leader)) {
-            core.out.refused(id, Refusal.NOT_LEADER);
-        } else if (to.equals(core.self())) {
-            core.out.transferred(id);
+            state.out.refused(id, RaftRefusal.NOT_LEADER);
+        } else if (to.equals(state.self())) {
+            state.out.transferred(id);
         } else {
-            leader.transfer(id, to).ifPresent(refusal -> core.out.refused(id, refusal));
+            leader.transfer(id, to).ifPresent(refusal -> state.out.refused(id, refusal));
         }
     }
 
     private boolean removed() {
-        return core.membership().removed().contains(core.self());
+        return state.membership().removed().contains(state.self());
     }
 
-    private void received(Message message) {
+    private void received(RaftMessage message) {
         switch (message) {
-            case Message.Removed _ -> core.out.removed();
-            case Message.ForwardRefused refused ->
-                    core.out.refused(refused.id(), refused.refusal());
-            case Message.ForwardedCommands forwarded -> {
-                enter(forwarded);
-                forwards.received(
-                        new Forwards.Request(forwarded.from(), forwarded.term(), forwarded.id()),
-                        leads(),
+            case RaftMessage.Removed _ -> state.out.removed();
+            case RaftMessage.ForwardRefused refused ->
+                    state.out.refused(refused.id(), refused.refusal());
+            case RaftMessage.ForwardedCommands forwarded -> {
+                observeTerm(forwarded);
+                forwardedProposals.received(
+                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
+                        isLeader(),
                         () -> asLeader().propose(forwarded.commands()));
             }
-            case Message.ForwardedChange forwarded -> {
-                enter(forwarded);
-                forwards.received(
-                        new Forwards.Request(forwarded.from(), forwarded.term(), forwarded.id()),
-                        leads(),
+            case RaftMessage.ForwardedChange forwarded -> {
+                observeTerm(forwarded);
+                forwardedProposals.received(
+                        new ForwardedProposals.Request(forwarded.from(), forwarded.term(), forwarded.id()),
+                        isLeader(),
                         () -> asLeader().change(forwarded.change(), forwarded.context()));
             }
-            default -> byTerm(message);
+            default -> routeByTerm(message);
         }
     }
 
@@ -222,25 +222,25 @@ public final class Raft {
         return (Leader) role;
     }
 
-    private void byTerm(Message message) {
+    private void routeByTerm(RaftMessage message) {
         if (fromRemoved(message)) {
-            core.out.send(new Message.Removed(core.self(), message.from(), core.term()));
-        } else if (message.term() < core.term()) {
-            answerOld(message);
+            state.out.send(new RaftMessage.Removed(state.self(), message.from(), state.term()));
+        } else if (message.term() < state.term()) {
+            respondToStale(message);
         } else if (!ignored(message)) {
-            enter(message);
-            if (!speaksAsLeader(message) || acceptLeader(message)) {
+            observeTerm(message);
+            if (!isLeaderMessage(message) || acceptLeader(message)) {
                 dispatch(message);
             }
         }
     }
 
-    private boolean acceptLeader(Message message) {
-        var conflict = LeaderConflict.find(message, core.leader(), core.log, core.commit());
+    private boolean acceptLeader(RaftMessage message) {
+        var conflict = LeaderConflict.find(message, state.leader(), state.log, state.commit());
         if (conflict.isPresent()) {
-            rejectedTerm = core.term();
-            core.out.peerInconsistent(conflict.get());
-            transitions.follow(core.term(), MemberId.NONE);
+            rejectedTerm = state.term();
+            state.out.peerInconsistent(conflict.get());
+            transitions.becomeFollower(state.term(), MemberId.NONE);
         }
         return conflict.isEmpty();
     }
@@ -248,53 +248,53 @@ public final class Raft {
     /**
  * Whether to notify the sender of its removal. A leader may finish its own removal.
  */
-    private boolean fromRemoved(Message message) {
-        return core.membership().removed().contains(message.from())
-                && !(speaksAsLeader(message) && message.term() >= core.term())
-                && !(message instanceof Message.TimeoutNow);
+    private boolean fromRemoved(RaftMessage message) {
+        return state.membership().removed().contains(message.from())
+                && !(isLeaderMessage(message) && message.term() >= state.term())
+                && !(message instanceof RaftMessage.TimeoutNow);
     }
 
     /**
  * Whether to ignore a vote request while the leader is active (thesis 4.2.3), or a rejected leader.
  */
-    private boolean ignored(Message message) {
+    private boolean ignored(RaftMessage message) {
         return switch (message) {
-            case Message.PreVoteRequest request ->
-                    request.term() > core.term() && voting.sticksToLeader();
-            case Message.VoteRequest request ->
-                    request.term() > core.term() && !request.transfer() && voting.sticksToLeader();
-            default -> speaksAsLeader(message) && message.term() == rejectedTerm;
+            case RaftMessage.PreVoteRequest request ->
+                    request.term() > state.term() && voteHandler.sticksToLeader();
+            case RaftMessage.VoteRequest request ->
+                    request.term() > state.term() && !request.transfer() && voteHandler.sticksToLeader();
+            default -> isLeaderMessage(message) && message.term() == rejectedTerm;
         };
     }
 
     /**
  * Steps down for a higher term, unless that is only the prospective term of a pre-vote.
  */
-    private void enter(Message message) {
+    private void observeTerm(RaftMessage message) {
         boolean hypothetical =
-                message instanceof Message.PreVoteRequest
-                        || (message instanceof Message.PreVoteAnswer answer && answer.granted());
-        if (message.term() > core.term() && !hypothetical) {
-            transitions.follow(
-                    message.term(), speaksAsLeader(message) ? message.from() : MemberId.NONE);
+                message instanceof RaftMessage.PreVoteRequest
+                        || (message instanceof RaftMessage.PreVoteResponse response && response.granted());
+        if (message.term() > state.term() && !hypothetical) {
+            transitions.becomeFollower(
+                    message.term(), isLeaderMessage(message) ? message.from() : MemberId.NONE);
         } else if (role instanceof Candidate
-                && message.term() == core.term()
-                && speaksAsLeader(message)) {
-            transitions.follow(core.term(), message.from());
+                && message.term() == state.term()
+                && isLeaderMessage(message)) {
+            transitions.becomeFollower(state.term(), message.from());
         }
     }
 
-    private void dispatch(Message message) {
+    private void dispatch(RaftMessage message) {
         switch (message) {
-            case Message.PreVoteRequest request -> voting.asked(request);
-            case Message.VoteRequest request -> {
-                voting.asked(request);
+            case RaftMessage.PreVoteRequest request -> voteHandler.handle(request);
+            case RaftMessage.VoteRequest request -> {
+                voteHandler.handle(request);
                 if (role instanceof Candidate candidate) {
                     candidate.rivalledBy(request);
                 }
             }
-            case Message.PreVoteAnswer answer
-                    when answer.granted() && answer.term() != core.term() + 1 -> {}
+            case RaftMessage.PreVoteResponse response
+                    when response.granted() && response.term() != state.term() + 1 -> {}
             default -> role.received(message);
         }
     }
@@ -302,83 +302,83 @@ public final class Raft {
     /**
  * Sends the current term to a stale leader or pre-candidate (rule 6).
  */
-    private void answerOld(Message message) {
-        if (speaksAsLeader(message)) {
-            core.out.send(new Message.HeartbeatAnswer(core.self(), message.from(), core.term(), 0));
-        } else if (message instanceof Message.PreVoteRequest request) {
-            core.out.send(
-                    new Message.PreVoteAnswer(core.self(), request.from(), core.term(), false));
+    private void respondToStale(RaftMessage message) {
+        if (isLeaderMessage(message)) {
+            state.out.send(new RaftMessage.HeartbeatResponse(state.self(), message.from(), state.term(), 0));
+        } else if (message instanceof RaftMessage.PreVoteRequest request) {
+            state.out.send(
+                    new RaftMessage.PreVoteResponse(state.self(), request.from(), state.term(), false));
         }
     }
 
-    private static boolean speaksAsLeader(Message message) {
-        return message instanceof Message.Append
-                || message instanceof Message.Heartbeat
-                || message instanceof Message.SnapshotOffer
-                || message instanceof Message.SnapshotChunk;
+    private static boolean isLeaderMessage(RaftMessage message) {
+        return message instanceof RaftMessage.AppendEntries
+                || message instanceof RaftMessage.Heartbeat
+                || message instanceof RaftMessage.SnapshotOffer
+                || message instanceof RaftMessage.SnapshotChunk;
     }
 
     /**
  * Shortens the first timeout, as no leader is known yet. A single voter does not wait.
  */
-    private void hurryFirstElection() {
-        core.timer.hurry();
+    private void shortenFirstTimeout() {
+        state.timer.shorten();
         role.applied();
     }
 
     private final class RoleTransitions implements Transitions {
         @Override
-        public void follow(long term, MemberId leader) {
-            boolean newTerm = term != core.term();
+        public void becomeFollower(long term, MemberId leader) {
+            boolean newTerm = term != state.term();
             if (!(role instanceof Follower)) {
                 leaveRole();
-                core.timer.reset();
+                state.timer.reset();
             }
-            core.enterTerm(term);
-            core.leader(leader);
+            state.enterTerm(term);
+            state.leader(leader);
             if (!(role instanceof Follower)) {
-                role = new Follower(core, this);
+                role = new Follower(state, this);
             }
             ((Follower) role).leaderChanged(newTerm);
         }
 
         @Override
         public void campaign(boolean transfer) {
-            if (!core.mayCampaign()) {
-                follow(core.term(), MemberId.NONE);
-            } else if (core.config.preVote() && !transfer) {
-                var asking = Candidate.asking(core, this, role);
+            if (!state.mayCampaign()) {
+                becomeFollower(state.term(), MemberId.NONE);
+            } else if (state.config.preVote() && !transfer) {
+                var preCandidate = Candidate.forPreVote(state, this, role);
                 leaveRole();
-                core.timer.hurry();
-                begin(asking);
+                state.timer.shorten();
+                begin(preCandidate);
             } else {
-                stand(transfer);
+                becomeCandidate(transfer);
             }
         }
 
         @Override
-        public void stand(boolean transfer) {
+        public void becomeCandidate(boolean transfer) {
             leaveRole();
-            core.enterTerm(core.rules.campaignTerm(core.term(), transfer));
-            core.voteFor(core.self());
-            core.timer.reset();
-            begin(Candidate.standing(core, this, transfer));
+            state.enterTerm(state.rules.campaignTerm(state.term(), transfer));
+            state.voteFor(state.self());
+            state.timer.reset();
+            begin(Candidate.forElection(state, this, transfer));
         }
 
         @Override
-        public void lead() {
+        public void becomeLeader() {
             leaveRole();
-            core.timer.reset();
-            core.leader(core.self());
-            handover.leaderIs(core.self());
-            var leader = new Leader(core, this, handover);
+            state.timer.reset();
+            state.leader(state.self());
+            leadershipTransfer.leaderIs(state.self());
+            var leader = new Leader(state, this, leadershipTransfer);
             role = leader;
             leader.begin();
         }
 
         private void leaveRole() {
             role.leave();
-            core.leader(MemberId.NONE);
+            state.leader(MemberId.NONE);
         }
 
         private void begin(Candidate candidate) {

@@ -1,6 +1,6 @@
 package turtlelab.node.consensus.raft;
 
-import turtlelab.node.base.Heap;
+import turtlelab.node.base.HeapLimit;
 
 /**
  * Bounds of the core's memory and traffic. Byte limits scale with the heap; up to 512 MB
@@ -37,10 +37,10 @@ public record RaftLimits(
 
     public static final RaftLimits DEFAULTS =
             new RaftLimits(
-                    MIB, 256, part(32, 8), part(8, 32), 20_000, 200_000, part(16, 24), 100_000);
+                    MIB, 256, heapShare(32, 8), heapShare(8, 32), 20_000, 200_000, heapShare(16, 24), 100_000);
 
-    private static int part(int parts, int mostMebibytes) {
-        return (int) Heap.part(parts, (long) mostMebibytes * MIB);
+    private static int heapShare(int divisor, int maxMebibytes) {
+        return (int) HeapLimit.part(divisor, (long) maxMebibytes * MIB);
     }
 
     /**

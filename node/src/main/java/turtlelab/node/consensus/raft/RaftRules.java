@@ -1,14 +1,14 @@
 package turtlelab.node.consensus.raft;
 
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Message.Append;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftMessage.AppendEntries;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.SnapshotMark;
+import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.log.LogWindow;
 
 /**
@@ -20,11 +20,11 @@ public class RaftRules {
     /**
  * Whether a message must wait until state is on disk (3.8). Every message implies that its sender has durably reached its term.
  */
-    public boolean promises(Message message, boolean termOnDisk) {
+    public boolean needsPersist(RaftMessage message, boolean termOnDisk) {
         return !termOnDisk
-                || message instanceof Message.VoteRequest
-                || message instanceof Message.VoteAnswer
-                || message instanceof Message.AppendAccepted;
+                || message instanceof RaftMessage.VoteRequest
+                || message instanceof RaftMessage.VoteResponse
+                || message instanceof RaftMessage.AppendAccepted;
     }
 
     /** A vote counts when it is on disk: a node's own one too (3.8). */
@@ -35,7 +35,7 @@ public class RaftRules {
     /**
  * The part of the hard state that is persisted: all of it.
  */
-    public HardState remembered(HardState state) {
+    public HardState toPersist(HardState state) {
         return state;
     }
 
@@ -59,8 +59,8 @@ public class RaftRules {
     /**
  * A ReadIndex needs a quorum to acknowledge a heartbeat sent after the request (6.4).
  */
-    public boolean readConfirmed(boolean quorumAnswered) {
-        return quorumAnswered;
+    public boolean readConfirmed(boolean quorumAcked) {
+        return quorumAcked;
     }
 
     /** A vote goes only to a log at least as up to date as one's own (3.6.1). */
@@ -70,7 +70,7 @@ public class RaftRules {
     }
 
     /** Only voters count for elections and commits. */
-    public boolean counts(Peer peer) {
+    public boolean countsInQuorum(Peer peer) {
         return peer.voter();
     }
 
@@ -105,7 +105,7 @@ public class RaftRules {
     /**
  * The index of the append's first missing or conflicting entry; 0 if there is none (3.5).
  */
-    public long firstNew(LogWindow log, Append append) {
+    public long firstNew(LogWindow log, AppendEntries append) {
         for (var entry : append.entries()) {
             if (!log.matches(entry.position())) {
                 return entry.index();
@@ -153,19 +153,19 @@ public class RaftRules {
     /**
  * A membership change takes effect when it is applied, not when it is appended.
  */
-    public Membership onAppend(Membership inForce, Entry change) {
-        return inForce;
+    public Membership onAppend(Membership current, RaftEntry change) {
+        return current;
     }
 
     /**
  * A snapshot at or below the commit index is rejected.
  */
-    public boolean wantsSnapshot(SnapshotMark mark, long commit) {
-        return mark.index() > commit;
+    public boolean wantsSnapshot(RaftSnapshotMeta snapshot, long commit) {
+        return snapshot.index() > commit;
     }
 
     /** A snapshot brings the membership as of its index. */
-    public Membership membershipOf(SnapshotMark mark, Membership before) {
-        return mark.membership();
+    public Membership membershipOf(RaftSnapshotMeta snapshot, Membership before) {
+        return snapshot.membership();
     }
 }

@@ -6,9 +6,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.raft.tally.Progress;
 import turtlelab.node.consensus.raft.tally.Quorum;
 
@@ -16,12 +16,12 @@ import turtlelab.node.consensus.raft.tally.Quorum;
  * The leader's replicator, which tracks each peer's progress and decides what to send next.
  */
 final class Replication {
-    private final Core core;
+    private final RaftState state;
     private final Map<MemberId, Progress> peers = new TreeMap<>();
     private long round;
 
-    Replication(Core core) {
-        this.core = core;
+    Replication(RaftState state) {
+        this.state = state;
         syncMembers(false);
     }
 
@@ -36,25 +36,25 @@ final class Replication {
     /**
  * Matches the tracked peers to the membership. A newly added member starts as active.
  */
-    void syncMembers(boolean heard) {
-        var members = core.membership().members().keySet();
+    void syncMembers(boolean active) {
+        var members = state.membership().members().keySet();
         peers.keySet().retainAll(members);
         for (var id : members) {
-            if (!id.equals(core.self())) {
-                peers.computeIfAbsent(id, _ -> newcomer(heard));
+            if (!id.equals(state.self())) {
+                peers.computeIfAbsent(id, _ -> newProgress(active));
             }
         }
     }
 
-    private Progress newcomer(boolean heard) {
-        var limits = core.config.limits();
+    private Progress newProgress(boolean active) {
+        var limits = state.config.limits();
         return new Progress(
-                core.log.lastIndex() + 1, heard, limits.inFlightAppends(), limits.inFlightBytes());
+                state.log.lastIndex() + 1, active, limits.inFlightAppends(), limits.inFlightBytes());
     }
 
     /** The highest index that a majority of voters has on disk. */
     long quorumMatch() {
-        var voters = core.voters();
+        var voters = state.voters();
         var matches = new long[voters.size()];
         for (int i = 0; i < matches.length; i++) {
             matches[i] = matchOf(voters.get(i));
@@ -70,14 +70,14 @@ final class Replication {
     /**
  * Whether a quorum acknowledged this heartbeat round or a later one.
  */
-    boolean quorumAnswered(long since) {
+    boolean quorumAcked(long since) {
         return majority(progress -> progress.lastRound() >= since);
     }
 
     /** Starts a new round of heartbeats and returns its number. */
-    long beat() {
+    long broadcastHeartbeat() {
         round++;
-        peers.forEach((peer, progress) -> core.out.send(heartbeat(peer, progress, round)));
+        peers.forEach((peer, progress) -> state.out.send(heartbeat(peer, progress, round)));
         return round;
     }
 
@@ -87,10 +87,10 @@ final class Replication {
     void tick() {
         for (var peer : peers.entrySet()) {
             var progress = peer.getValue();
-            if (progress.stalled(core.log.lastIndex())) {
-                repeat(peer.getKey(), progress);
+            if (progress.stalled(state.log.lastIndex())) {
+                retry(peer.getKey(), progress);
             }
-            progress.beat();
+            progress.onHeartbeatInterval();
         }
     }
 
@@ -98,71 +98,71 @@ final class Replication {
     void flush() {
         for (var peer : peers.entrySet()) {
             var progress = peer.getValue();
-            while (lacks(progress) && progress.maySend()) {
+            while (needsAppend(progress) && progress.maySend()) {
                 if (!sendEntries(peer.getKey(), progress)) {
                     break;
                 }
             }
-            if (progress.lagsCommit(core.commit())) {
-                progress.toldCommit(core.commit());
-                core.out.send(heartbeat(peer.getKey(), progress, 0));
+            if (progress.lagsCommit(state.commit())) {
+                progress.sentCommit(state.commit());
+                state.out.send(heartbeat(peer.getKey(), progress, 0));
             }
         }
     }
 
-    boolean snapshotUnderWay() {
+    boolean isSendingSnapshot() {
         return peers.values().stream()
                 .anyMatch(progress -> progress.state() == Progress.State.SNAPSHOT);
     }
 
     private long matchOf(MemberId voter) {
-        if (voter.equals(core.self())) {
-            return core.rules.ownMatch(core.disk.persisted(), core.log.lastIndex());
+        if (voter.equals(state.self())) {
+            return state.rules.ownMatch(state.unstable.persisted(), state.log.lastIndex());
         }
         var progress = peers.get(voter);
         return progress == null ? 0 : progress.match();
     }
 
-    private boolean majority(Predicate<Progress> claim) {
+    private boolean majority(Predicate<Progress> condition) {
         int yes = 0;
-        for (var voter : core.voters()) {
+        for (var voter : state.voters()) {
             var progress = peers.get(voter);
-            if (progress == null ? voter.equals(core.self()) : claim.test(progress)) {
+            if (progress == null ? voter.equals(state.self()) : condition.test(progress)) {
                 yes++;
             }
         }
-        return yes >= Quorum.size(core.voters().size());
+        return yes >= Quorum.size(state.voters().size());
     }
 
-    private boolean lacks(Progress progress) {
-        return progress.next() <= core.log.lastIndex() || progress.state() == Progress.State.PROBE;
+    private boolean needsAppend(Progress progress) {
+        return progress.next() <= state.log.lastIndex() || progress.state() == Progress.State.PROBE;
     }
 
     private boolean sendEntries(MemberId peer, Progress progress) {
         long previous = progress.next() - 1;
-        if (core.log.term(previous) < 0) {
+        if (state.log.term(previous) < 0) {
             if (!progress.active()) {
                 return false;
             }
             progress.awaitSnapshot();
-            core.out.snapshotWanted(peer);
+            state.out.snapshotWanted(peer);
             return false;
         }
         var entries = entriesFrom(progress);
-        progress.sent(previous + entries.size(), bytesOf(entries), core.commit());
-        core.out.send(append(peer, previous, entries));
+        progress.sent(previous + entries.size(), bytesOf(entries), state.commit());
+        state.out.send(append(peer, previous, entries));
         return true;
     }
 
     /**
  * An inactive member gets one entry at a time, since the append will probably be lost.
  */
-    private List<Entry> entriesFrom(Progress progress) {
-        int bytes = progress.active() ? core.config.limits().appendBytes() : 0;
-        return core.log.slice(progress.next(), core.log.lastIndex(), bytes);
+    private List<RaftEntry> entriesFrom(Progress progress) {
+        int bytes = progress.active() ? state.config.limits().appendBytes() : 0;
+        return state.log.slice(progress.next(), state.log.lastIndex(), bytes);
     }
 
-    private static long bytesOf(List<Entry> entries) {
+    private static long bytesOf(List<RaftEntry> entries) {
         long bytes = 0;
         for (var entry : entries) {
             bytes += entry.size();
@@ -173,22 +173,22 @@ final class Replication {
     /**
  * Sends an empty append to learn the member's progress, since all in-flight appends may be lost. If the log was truncated past that point, probes again, which leads to a snapshot.
  */
-    private void repeat(MemberId peer, Progress progress) {
+    private void retry(MemberId peer, Progress progress) {
         long previous = progress.next() - 1;
-        if (core.log.term(previous) >= 0) {
-            core.out.send(append(peer, previous, List.of()));
+        if (state.log.term(previous) >= 0) {
+            state.out.send(append(peer, previous, List.of()));
         } else {
             progress.probe(progress.match() + 1);
         }
     }
 
-    private Message append(MemberId peer, long previous, List<Entry> entries) {
-        var position = new LogPosition(previous, core.log.term(previous));
-        return new Message.Append(core.self(), peer, core.term(), position, entries, core.commit());
+    private RaftMessage append(MemberId peer, long previous, List<RaftEntry> entries) {
+        var position = new LogPosition(previous, state.log.term(previous));
+        return new RaftMessage.AppendEntries(state.self(), peer, state.term(), position, entries, state.commit());
     }
 
-    private Message heartbeat(MemberId peer, Progress progress, long number) {
-        long commit = core.rules.heartbeatCommit(core.commit(), progress.match());
-        return new Message.Heartbeat(core.self(), peer, core.term(), commit, number);
+    private RaftMessage heartbeat(MemberId peer, Progress progress, long number) {
+        long commit = state.rules.heartbeatCommit(state.commit(), progress.match());
+        return new RaftMessage.Heartbeat(state.self(), peer, state.term(), commit, number);
     }
 }

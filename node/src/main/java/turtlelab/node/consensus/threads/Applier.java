@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.consensus.engine.ApplyWork;
-import turtlelab.node.consensus.engine.Event;
+import turtlelab.node.consensus.engine.ApplyWorker;
+import turtlelab.node.consensus.engine.EngineEvent;
 
 /**
  * A dispatcher of committed entries to the state machine. Under load the {@code apply} thread applies them in batches. If the only work is one entry known to be fast, the {@code raft} thread applies it inline, because the hand-off costs more than a put. Order is preserved across both threads. <p>All methods but {@link #stop} are confined to the {@code raft} thread: only it can rely on the executor staying idle.
@@ -15,13 +15,13 @@ import turtlelab.node.consensus.engine.Event;
 final class Applier {
     private static final long QUICK_NANOS = LogWriter.QUICK_NANOS;
 
-    private final ApplyWork work;
+    private final ApplyWorker work;
     private final StateMachine machine;
-    private final Time time;
-    private final Consumer<Event> done;
-    private final Lane<ApplyWork.Task> lane;
-    private final List<ApplyWork.Task> gathered = new ArrayList<>();
-    private boolean held;
+    private final TimeSource time;
+    private final Consumer<EngineEvent> done;
+    private final BatchExecutor<ApplyWorker.Task> executor;
+    private final List<ApplyWorker.Task> pending = new ArrayList<>();
+    private boolean deferred;
     private volatile long lastNanos = Long.MAX_VALUE;
 
     /**
@@ -30,67 +30,67 @@ final class Applier {
  * @param failed receives the executor's failure
  */
     Applier(
-            ApplyWork work,
+            ApplyWorker work,
             StateMachine machine,
-            Time time,
-            Consumer<Event> done,
-            int mostAtOnce,
+            TimeSource time,
+            Consumer<EngineEvent> done,
+            int maxBatch,
             BiConsumer<String, Throwable> failed) {
         this.work = work;
         this.machine = machine;
         this.time = time;
         this.done = done;
-        this.lane = new Lane<>("apply", mostAtOnce, this::run, failed);
+        this.executor = new BatchExecutor<>("apply", maxBatch, this::run, failed);
     }
 
     void start() {
-        lane.start();
+        executor.start();
     }
 
     /**
  * Queues a task until {@link #dispatch}.
  */
-    void accept(ApplyWork.Task task) {
-        gathered.add(task);
+    void accept(ApplyWorker.Task task) {
+        pending.add(task);
     }
 
     /**
  * Runs the queued tasks inline or on the executor. A busy caller first gets one loop iteration for its other work, which is often just acknowledging a write.
- * @param quiet whether the caller has nothing else to do
+ * @param idle whether the caller has nothing else to do
  */
-    void dispatch(boolean quiet) {
-        if (gathered.isEmpty()) {
+    void dispatch(boolean idle) {
+        if (pending.isEmpty()) {
             return;
         }
-        var here = lane.isIdle() && lastNanos < QUICK_NANOS && isQuick();
-        if (here && !quiet && !held) {
-            held = true;
+        var inline = executor.isIdle() && lastNanos < QUICK_NANOS && isQuick();
+        if (inline && !idle && !deferred) {
+            deferred = true;
             return;
         }
-        if (here && quiet) {
-            run(gathered);
+        if (inline && idle) {
+            run(pending);
         } else {
-            gathered.forEach(lane::submit);
+            pending.forEach(executor::submit);
         }
-        gathered.clear();
-        held = false;
+        pending.clear();
+        deferred = false;
     }
 
     /**
  * Stops after the submitted work; false on timeout.
  */
     boolean stop(long millis) throws InterruptedException {
-        return lane.stop(millis);
+        return executor.stop(millis);
     }
 
     private boolean isQuick() {
-        return gathered.size() == 1
-                && gathered.getFirst() instanceof ApplyWork.Task.Apply(var entries)
+        return pending.size() == 1
+                && pending.getFirst() instanceof ApplyWorker.Task.Apply(var entries)
                 && entries.size() == 1
                 && machine.isQuick(entries.getFirst());
     }
 
-    private void run(List<ApplyWork.Task> tasks) {
+    private void run(List<ApplyWorker.Task> tasks) {
         long from = time.nanos();
         work.run(tasks, done);
         lastNanos = time.nanos() - from;

@@ -3,7 +3,7 @@ package turtlelab.node.consensus.threads;
 /**
  * The thread that runs the Raft engine. It may also serve the peer sockets, so that messages need no hand-off between threads.
  */
-public interface EngineThread extends Rest {
+public interface EngineThread extends WaitStrategy {
     /**
  * Runs the body once on the thread; returns immediately.
  */
@@ -12,5 +12,5 @@ public interface EngineThread extends Rest {
     /**
  * Does the thread's other pending work without blocking. Only the body may call it.
  */
-    void attend();
+    void runPending();
 }

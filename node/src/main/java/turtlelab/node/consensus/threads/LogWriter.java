@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.engine.Event;
-import turtlelab.node.consensus.engine.LogWork;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.engine.EngineEvent;
+import turtlelab.node.consensus.engine.LogWorker;
 import turtlelab.node.consensus.raft.log.DiskTask;
 
 /**
@@ -28,11 +28,11 @@ final class LogWriter {
     /** The threshold of etcd's warning. */
     private static final Duration SLOW_SYNC = Duration.ofSeconds(1);
 
-    private final LogWork work;
-    private final Time time;
-    private final Consumer<Event> done;
-    private final Lane<LogWork.Task> lane;
-    private final List<LogWork.Task> gathered = new ArrayList<>();
+    private final LogWorker work;
+    private final TimeSource time;
+    private final Consumer<EngineEvent> done;
+    private final BatchExecutor<LogWorker.Task> executor;
+    private final List<LogWorker.Task> pending = new ArrayList<>();
     private volatile long lastNanos = Long.MAX_VALUE;
 
     /**
@@ -41,58 +41,58 @@ final class LogWriter {
  * @param failed receives the executor's failure
  */
     LogWriter(
-            LogWork work,
-            Time time,
-            Consumer<Event> done,
-            int mostAtOnce,
+            LogWorker work,
+            TimeSource time,
+            Consumer<EngineEvent> done,
+            int maxBatch,
             BiConsumer<String, Throwable> failed) {
         this.work = work;
         this.time = time;
         this.done = done;
-        this.lane = new Lane<>("wal", mostAtOnce, this::run, failed);
+        this.executor = new BatchExecutor<>("wal", maxBatch, this::run, failed);
     }
 
     void start() {
-        lane.start();
+        executor.start();
     }
 
     /**
  * Queues a task until {@link #dispatch}.
  */
-    void accept(LogWork.Task task) {
-        gathered.add(task);
+    void accept(LogWorker.Task task) {
+        pending.add(task);
     }
 
     /**
  * Runs the queued tasks inline or on the executor.
- * @param quiet whether the caller has nothing else to do
+ * @param idle whether the caller has nothing else to do
  * @throws IOException if an inline write fails, which is fatal
  */
-    void dispatch(boolean quiet) throws IOException {
-        if (gathered.isEmpty()) {
+    void dispatch(boolean idle) throws IOException {
+        if (pending.isEmpty()) {
             return;
         }
-        if (quiet && isOneWrite() && lastNanos < QUICK_NANOS && lane.isIdle()) {
-            run(gathered);
+        if (idle && isOneWrite() && lastNanos < QUICK_NANOS && executor.isIdle()) {
+            run(pending);
         } else {
-            gathered.forEach(lane::submit);
+            pending.forEach(executor::submit);
         }
-        gathered.clear();
+        pending.clear();
     }
 
     /**
  * Stops after the submitted work; false on timeout.
  */
     boolean stop(long millis) throws InterruptedException {
-        return lane.stop(millis);
+        return executor.stop(millis);
     }
 
     private boolean isOneWrite() {
-        return gathered.size() == 1
-                && gathered.getFirst() instanceof LogWork.Task.Persist(DiskTask.Write _);
+        return pending.size() == 1
+                && pending.getFirst() instanceof LogWorker.Task.Persist(DiskTask.Write _);
     }
 
-    private void run(List<LogWork.Task> tasks) throws IOException {
+    private void run(List<LogWorker.Task> tasks) throws IOException {
         long from = time.nanos();
         work.run(tasks, done);
         long took = time.nanos() - from;

@@ -1,7 +1,7 @@
 package turtlelab.node.consensus.threads;
 
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 
 /**
  * A receiver of messages from the transport. Never blocks or throws; drops messages when full.
@@ -10,7 +10,7 @@ public interface MessageSink {
     /**
  * Delivers a message whose cluster, sender and recipient the transport has validated.
  */
-    void received(Message message);
+    void received(RaftMessage message);
 
     /**
  * Hints that the connection to a member broke or cannot be made. May be repeated.

@@ -19,96 +19,96 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.consensus.Status;
-import turtlelab.node.consensus.engine.ApplyWork;
+import turtlelab.node.consensus.RaftStatus;
+import turtlelab.node.consensus.engine.ApplyWorker;
 import turtlelab.node.consensus.engine.EngineConfig;
 import turtlelab.node.consensus.engine.EngineLoop;
 import turtlelab.node.consensus.engine.EnginePorts;
-import turtlelab.node.consensus.engine.Event;
-import turtlelab.node.consensus.engine.LogWork;
-import turtlelab.node.consensus.engine.Recovery;
-import turtlelab.node.consensus.engine.Replay;
-import turtlelab.node.consensus.engine.SnapshotWork;
-import turtlelab.node.consensus.engine.Transport;
+import turtlelab.node.consensus.engine.EngineEvent;
+import turtlelab.node.consensus.engine.LogWorker;
+import turtlelab.node.consensus.engine.RaftRecovery;
+import turtlelab.node.consensus.engine.LogReplay;
+import turtlelab.node.consensus.engine.SnapshotWorker;
+import turtlelab.node.consensus.engine.RaftTransport;
 import turtlelab.node.consensus.log.LogStore;
-import turtlelab.node.consensus.raft.tally.Glimpse;
+import turtlelab.node.consensus.raft.tally.RaftDebugView;
 
 /**
  * A {@link Consensus} that runs an {@link EngineLoop} on real threads: the {@link EngineThread} runs Raft, {@code wal} group-commits the log (see {@link LogWriter}), {@code apply} drives the state machine (see {@link Applier}), and {@code snapshot} reads and writes snapshots. They communicate only through queues. A failure on any of them stops the node through the {@link FatalHandler}, and nothing is acknowledged after it.
  */
 public final class RaftConsensus implements Consensus, MessageSink {
     private static final int BATCH = 2_048;
-    private static final int LANE_BATCH = 4_096;
+    private static final int EXECUTOR_BATCH = 4_096;
     private static final long STOP_MILLIS = 5_000;
 
-    private final Clockwork clockwork;
-    private final Parts parts;
-    private final Metronome metronome;
-    private final Inbox inbox;
+    private final EngineRuntime runtime;
+    private final Dependencies deps;
+    private final RaftTicker ticker;
+    private final EngineInbox inbox;
     private final EngineLoop loop;
     private final LogWriter wal;
     private final Applier apply;
-    private final Lane<SnapshotWork.Task> snapshot;
+    private final BatchExecutor<SnapshotWorker.Task> snapshot;
     private final CountDownLatch ended = new CountDownLatch(1);
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile boolean stopping;
-    private volatile boolean left;
-    private volatile Status status;
+    private volatile boolean closed;
+    private volatile RaftStatus status;
 
     /**
  * Whether the engine has advanced since {@link #status} was taken. Engine thread only.
  */
     private boolean outdated;
 
-    private RaftConsensus(EngineConfig config, Clockwork clockwork, Parts parts)
+    private RaftConsensus(EngineConfig config, EngineRuntime runtime, Dependencies deps)
             throws IOException {
-        this.clockwork = clockwork;
-        this.parts = parts;
-        this.metronome = new Metronome(clockwork.time(), clockwork.tick());
-        this.inbox = new Inbox(parts.thread());
-        var recovered = parts.machine().recovered();
-        var applyWork = new ApplyWork(parts.machine(), recovered);
-        var state = Replay.into(recovered, parts.store(), applyWork::run);
-        var start = Recovery.start(parts.store(), state);
-        var logWork = new LogWork(parts.store());
-        var snapshotWork = new SnapshotWork(parts.machine(), config.chunkBytes());
-        wal = new LogWriter(logWork, clockwork.time(), inbox::post, LANE_BATCH, this::fail);
+        this.runtime = runtime;
+        this.deps = deps;
+        this.ticker = new RaftTicker(runtime.time(), runtime.tick());
+        this.inbox = new EngineInbox(deps.thread());
+        var recovered = deps.machine().recovered();
+        var applyWork = new ApplyWorker(deps.machine(), recovered);
+        var state = LogReplay.into(recovered, deps.store(), applyWork::run);
+        var start = RaftRecovery.start(deps.store(), state);
+        var logWork = new LogWorker(deps.store());
+        var snapshotWork = new SnapshotWorker(deps.machine(), config.chunkBytes());
+        wal = new LogWriter(logWork, runtime.time(), inbox::post, EXECUTOR_BATCH, this::fail);
         apply =
                 new Applier(
                         applyWork,
-                        parts.machine(),
-                        clockwork.time(),
+                        deps.machine(),
+                        runtime.time(),
                         inbox::post,
-                        LANE_BATCH,
+                        EXECUTOR_BATCH,
                         this::fail);
         snapshot =
-                new Lane<>(
+                new BatchExecutor<>(
                         "snapshot",
-                        LANE_BATCH,
+                        EXECUTOR_BATCH,
                         tasks -> snapshotWork.run(tasks, inbox::post),
                         this::fail);
         var ports =
                 new EnginePorts(
-                        parts.transport(),
+                        deps.transport(),
                         wal::accept,
                         apply::accept,
                         snapshot::submit,
-                        parts.machine(),
-                        parts.fatal());
-        loop = new EngineLoop(config, ports, clockwork.random(), start);
+                        deps.machine(),
+                        deps.fatal());
+        loop = new EngineLoop(config, ports, runtime.random(), start);
         status = loop.status();
     }
 
     /**
  * The engine's dependencies, which it neither owns nor closes.
  */
-    public record Parts(
+    public record Dependencies(
             LogStore store,
             StateMachine machine,
-            Transport transport,
+            RaftTransport transport,
             FatalHandler fatal,
             EngineThread thread) {}
 
@@ -116,89 +116,89 @@ public final class RaftConsensus implements Consensus, MessageSink {
  * A debug view with its tick timing.
  * @param toNextTick on the cluster clock; negative if overdue
  */
-    public record Seen(Glimpse glimpse, Duration tick, Duration toNextTick) {}
+    public record Inspection(RaftDebugView view, Duration tick, Duration toNextTick) {}
 
     /**
  * Replays the log into the state; no thread runs before {@link #start}.
  * @throws IllegalStateException if log and state are inconsistent
  */
-    public static RaftConsensus open(EngineConfig config, Clockwork clockwork, Parts parts)
+    public static RaftConsensus open(EngineConfig config, EngineRuntime runtime, Dependencies deps)
             throws IOException {
-        return new RaftConsensus(config, clockwork, parts);
+        return new RaftConsensus(config, runtime, deps);
     }
 
     public void start() {
         wal.start();
         apply.start();
         snapshot.start();
-        parts.thread().start(this::run);
+        deps.thread().start(this::run);
     }
 
     @Override
-    public void propose(Bytes command, Consumer<Refusal> refused) {
-        request(new Event.Propose(command, refused), refused);
+    public void propose(Bytes command, Consumer<RaftRefusal> refused) {
+        request(new EngineEvent.Propose(command, refused), refused);
     }
 
     @Override
     public void propose(
-            MembershipChange change, Bytes context, long term, Consumer<Refusal> refused) {
-        request(new Event.ProposeChange(change, context, term, refused), refused);
+            MembershipChange change, Bytes context, long term, Consumer<RaftRefusal> refused) {
+        request(new EngineEvent.ProposeChange(change, context, term, refused), refused);
     }
 
     @Override
-    public void readPoint(ReadAnswer answer) {
-        request(new Event.AskRead(answer), answer::refused);
+    public void readIndex(ReadCallback callback) {
+        request(new EngineEvent.ReadIndex(callback), callback::refused);
     }
 
     @Override
-    public void transferLeadership(MemberId to, TransferAnswer answer) {
-        request(new Event.AskTransfer(to, answer), answer::refused);
+    public void transferLeadership(MemberId to, TransferCallback callback) {
+        request(new EngineEvent.TransferLeader(to, callback), callback::refused);
     }
 
     @Override
-    public boolean betweenBatches(Runnable errand) {
-        return !stopping && inbox.offerRequest(new Event.Errand(errand));
+    public boolean betweenBatches(Runnable task) {
+        return !stopping && inbox.offerRequest(new EngineEvent.RunOnApply(task));
     }
 
     /** At most a tick old, and never with an old role. */
     @Override
-    public Status status() {
+    public RaftStatus status() {
         return status;
     }
 
     /**
  * Inspects the engine between two events. Never completes if it is overloaded or stopping.
  */
-    public CompletableFuture<Seen> look(int entries) {
-        var seen = new CompletableFuture<Seen>();
-        inbox.offerMessage(new Event.Glance(() -> seen.complete(see(entries))));
-        return seen;
+    public CompletableFuture<Inspection> inspect(int entries) {
+        var inspection = new CompletableFuture<Inspection>();
+        inbox.offerMessage(new EngineEvent.Inspect(() -> inspection.complete(inspectNow(entries))));
+        return inspection;
     }
 
-    private Seen see(int entries) {
-        return new Seen(loop.raft().glimpse(entries), clockwork.tick(), metronome.toNextTick());
+    private Inspection inspectNow(int entries) {
+        return new Inspection(loop.raft().debugView(entries), runtime.tick(), ticker.toNextTick());
     }
 
     @Override
-    public void received(Message message) {
-        inbox.offerMessage(new Event.Arrived(message));
+    public void received(RaftMessage message) {
+        inbox.offerMessage(new EngineEvent.Arrived(message));
     }
 
     @Override
     public void unreachable(MemberId member) {
-        inbox.offerMessage(new Event.Unreachable(member));
+        inbox.offerMessage(new EngineEvent.Unreachable(member));
     }
 
     /**
  * Transfers leadership if this node is the leader, waits up to the timeout, and closes.
  */
-    public void transferAndClose(Duration atMost) throws InterruptedException, IOException {
-        var heir = heir();
-        if (heir.isPresent()) {
+    public void transferAndClose(Duration timeout) throws InterruptedException, IOException {
+        var transferee = transferee();
+        if (transferee.isPresent()) {
             var moved = new CompletableFuture<Boolean>();
-            transferLeadership(heir.get(), new Outcome(moved));
+            transferLeadership(transferee.get(), new TransferOutcome(moved));
             try {
-                moved.get(atMost.toMillis(), TimeUnit.MILLISECONDS);
+                moved.get(timeout.toMillis(), TimeUnit.MILLISECONDS);
             } catch (TimeoutException | ExecutionException _) {
                 // A failed transfer only costs the other members an election timeout.
             }
@@ -213,39 +213,39 @@ public final class RaftConsensus implements Consensus, MessageSink {
     public void close() throws IOException {
         stopping = true;
         inbox.wake();
-        boolean atRest = false;
+        boolean quiescent = false;
         try {
-            boolean decided = ended.await(STOP_MILLIS, TimeUnit.MILLISECONDS);
+            boolean raftStopped = ended.await(STOP_MILLIS, TimeUnit.MILLISECONDS);
             boolean written = wal.stop(STOP_MILLIS);
             boolean applied = apply.stop(STOP_MILLIS);
             snapshot.stop(STOP_MILLIS);
-            atRest = decided && applied && !failed.get();
-            if (decided && written && !failed.get()) {
-                parts.store().append(loop.raft().hardState(), List.of());
-                parts.store().sync();
+            quiescent = raftStopped && applied && !failed.get();
+            if (raftStopped && written && !failed.get()) {
+                deps.store().append(loop.raft().hardState(), List.of());
+                deps.store().sync();
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
         } finally {
-            left = true;
-            parts.machine().stopped(atRest);
+            closed = true;
+            deps.machine().stopped(quiescent);
         }
     }
 
-    private void request(Event event, Consumer<Refusal> refused) {
+    private void request(EngineEvent event, Consumer<RaftRefusal> refused) {
         if (stopping) {
-            refused.accept(Refusal.STOPPED);
+            refused.accept(RaftRefusal.STOPPED);
         } else if (!inbox.offerRequest(event)) {
-            refused.accept(Refusal.OVERLOADED);
+            refused.accept(RaftRefusal.OVERLOADED);
         }
     }
 
     private void run() {
         try {
-            var events = new ArrayList<Event>();
-            metronome.start();
+            var events = new ArrayList<EngineEvent>();
+            ticker.start();
             while (!stopping) {
-                turn(events);
+                runOnce(events);
             }
             inbox.drain(events, Integer.MAX_VALUE);
             events.forEach(loop::refuse);
@@ -260,10 +260,10 @@ public final class RaftConsensus implements Consensus, MessageSink {
     /**
  * Handles due ticks, then queued events, or sleeps if there are none.
  */
-    private void turn(List<Event> events) throws IOException {
-        int ticks = metronome.due();
+    private void runOnce(List<EngineEvent> events) throws IOException {
+        int ticks = ticker.due();
         for (int i = 0; i < ticks; i++) {
-            loop.handle(Event.TICK);
+            loop.handle(EngineEvent.TICK);
         }
         if (ticks > 0) {
             flush();
@@ -271,14 +271,14 @@ public final class RaftConsensus implements Consensus, MessageSink {
         }
         inbox.drain(events, BATCH);
         if (events.isEmpty()) {
-            inbox.await(metronome.rest(outdated ? 1 : loop.ticksToDuty()));
+            inbox.await(ticker.sleepNanos(outdated ? 1 : loop.ticksUntilDue()));
             return;
         }
         events.forEach(loop::handle);
         events.clear();
         outdated = true;
         // Do not wait for the next tick to publish in slow motion or after an idle sleep.
-        if (flush() || ticks > 1 || clockwork.time().isSlowed()) {
+        if (flush() || ticks > 1 || runtime.time().isSlowed()) {
             publish();
         }
     }
@@ -293,7 +293,7 @@ public final class RaftConsensus implements Consensus, MessageSink {
  */
     private boolean flush() throws IOException {
         boolean changed = loop.flush();
-        parts.thread().attend();
+        deps.thread().runPending();
         wal.dispatch(inbox.isEmpty());
         apply.dispatch(inbox.isEmpty());
         return changed;
@@ -303,20 +303,20 @@ public final class RaftConsensus implements Consensus, MessageSink {
  * Reports the first failure. Failures of threads that outlive {@link #close} are ignored.
  */
     private void fail(String thread, Throwable cause) {
-        if (left) {
+        if (closed) {
             return;
         }
         stopping = true;
         inbox.wake();
         if (failed.compareAndSet(false, true)) {
-            parts.fatal().failed("the thread " + thread + " failed", cause);
+            deps.fatal().failed("the thread " + thread + " failed", cause);
         }
     }
 
     /**
  * The active voter with the highest match index, if this node is the leader.
  */
-    private Optional<MemberId> heir() {
+    private Optional<MemberId> transferee() {
         var now = status;
         return now.progress().entrySet().stream()
                 .filter(peer -> now.membership().isVoter(peer.getKey()))
@@ -325,14 +325,14 @@ public final class RaftConsensus implements Consensus, MessageSink {
                 .map(Map.Entry::getKey);
     }
 
-    private record Outcome(CompletableFuture<Boolean> moved) implements TransferAnswer {
+    private record TransferOutcome(CompletableFuture<Boolean> moved) implements TransferCallback {
         @Override
         public void transferred() {
             moved.complete(true);
         }
 
         @Override
-        public void refused(Refusal refusal) {
+        public void refused(RaftRefusal refusal) {
             moved.complete(false);
         }
     }

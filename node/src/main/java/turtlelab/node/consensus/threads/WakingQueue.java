@@ -9,11 +9,11 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 final class WakingQueue<T> {
     private final Queue<T> queue = new ConcurrentLinkedQueue<>();
-    private final Rest rest;
+    private final WaitStrategy waitStrategy;
     private volatile boolean asleep;
 
-    WakingQueue(Rest rest) {
-        this.rest = rest;
+    WakingQueue(WaitStrategy waitStrategy) {
+        this.waitStrategy = waitStrategy;
     }
 
     void add(T item) {
@@ -23,7 +23,7 @@ final class WakingQueue<T> {
 
     void wake() {
         if (asleep) {
-            rest.wake();
+            waitStrategy.wake();
         }
     }
 
@@ -32,8 +32,8 @@ final class WakingQueue<T> {
     }
 
     /** Moves at most so many items into the list. */
-    void drain(List<T> into, int most) {
-        while (into.size() < most) {
+    void drain(List<T> into, int max) {
+        while (into.size() < max) {
             var item = queue.poll();
             if (item == null) {
                 return;
@@ -48,7 +48,7 @@ final class WakingQueue<T> {
     void await(long nanos) {
         asleep = true;
         if (queue.isEmpty() && nanos > 0) {
-            rest.sleep(nanos);
+            waitStrategy.sleep(nanos);
         }
         asleep = false;
     }

@@ -31,7 +31,7 @@ public final class ChangeCodec {
         return Bytes.wrap(raw);
     }
 
-    public static Proposal decode(Bytes data) throws MalformedMessage {
+    public static Proposal decode(Bytes data) throws MalformedMessageException {
         var reader = new WireReader(ByteBuffer.wrap(data.raw()));
         var proposal = new Proposal(read(reader), reader.bytes());
         reader.end();
@@ -51,11 +51,11 @@ public final class ChangeCodec {
         }
     }
 
-    static MembershipChange read(WireReader in) throws MalformedMessage {
+    static MembershipChange read(WireReader in) throws MalformedMessageException {
         var kind = in.byteValue();
         var id = in.member();
         if (id.equals(MemberId.NONE)) {
-            throw new MalformedMessage("a change without a member");
+            throw new MalformedMessageException("a change without a member");
         }
         return switch (kind) {
             case ADD_VOTER -> new MembershipChange.AddVoter(id, in.texts());
@@ -63,7 +63,7 @@ public final class ChangeCodec {
             case PROMOTE -> new MembershipChange.Promote(id);
             case UPDATE -> new MembershipChange.Update(id, in.texts());
             case REMOVE -> new MembershipChange.Remove(id);
-            default -> throw new MalformedMessage("unknown change " + kind);
+            default -> throw new MalformedMessageException("unknown change " + kind);
         };
     }
 }

@@ -1,6 +1,6 @@
 package turtlelab.node.consensus.wire;
 
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 
 /**
  * The type of a Raft message. The ordinal is its first byte on the wire: append only, never reorder. The relay of labctl keeps a matching list of names.
@@ -26,27 +26,27 @@ enum MessageType {
     SNAPSHOT_ANSWER,
     REMOVED;
 
-    static MessageType of(Message message) {
+    static MessageType of(RaftMessage message) {
         return switch (message) {
-            case Message.PreVoteRequest _ -> PRE_VOTE_REQUEST;
-            case Message.PreVoteAnswer _ -> PRE_VOTE_ANSWER;
-            case Message.VoteRequest _ -> VOTE_REQUEST;
-            case Message.VoteAnswer _ -> VOTE_ANSWER;
-            case Message.Append _ -> APPEND;
-            case Message.AppendAccepted _ -> APPEND_ACCEPTED;
-            case Message.AppendRefused _ -> APPEND_REFUSED;
-            case Message.Heartbeat _ -> HEARTBEAT;
-            case Message.HeartbeatAnswer _ -> HEARTBEAT_ANSWER;
-            case Message.ForwardedCommands _ -> FORWARDED_COMMANDS;
-            case Message.ForwardedChange _ -> FORWARDED_CHANGE;
-            case Message.ForwardRefused _ -> FORWARD_REFUSED;
-            case Message.ReadRequest _ -> READ_REQUEST;
-            case Message.ReadAnswer _ -> READ_ANSWER;
-            case Message.TimeoutNow _ -> TIMEOUT_NOW;
-            case Message.SnapshotOffer _ -> SNAPSHOT_OFFER;
-            case Message.SnapshotChunk _ -> SNAPSHOT_CHUNK;
-            case Message.SnapshotAnswer _ -> SNAPSHOT_ANSWER;
-            case Message.Removed _ -> REMOVED;
+            case RaftMessage.PreVoteRequest _ -> PRE_VOTE_REQUEST;
+            case RaftMessage.PreVoteResponse _ -> PRE_VOTE_ANSWER;
+            case RaftMessage.VoteRequest _ -> VOTE_REQUEST;
+            case RaftMessage.VoteResponse _ -> VOTE_ANSWER;
+            case RaftMessage.AppendEntries _ -> APPEND;
+            case RaftMessage.AppendAccepted _ -> APPEND_ACCEPTED;
+            case RaftMessage.AppendRefused _ -> APPEND_REFUSED;
+            case RaftMessage.Heartbeat _ -> HEARTBEAT;
+            case RaftMessage.HeartbeatResponse _ -> HEARTBEAT_ANSWER;
+            case RaftMessage.ForwardedCommands _ -> FORWARDED_COMMANDS;
+            case RaftMessage.ForwardedChange _ -> FORWARDED_CHANGE;
+            case RaftMessage.ForwardRefused _ -> FORWARD_REFUSED;
+            case RaftMessage.ReadIndexRequest _ -> READ_REQUEST;
+            case RaftMessage.ReadIndexResponse _ -> READ_ANSWER;
+            case RaftMessage.TimeoutNow _ -> TIMEOUT_NOW;
+            case RaftMessage.SnapshotOffer _ -> SNAPSHOT_OFFER;
+            case RaftMessage.SnapshotChunk _ -> SNAPSHOT_CHUNK;
+            case RaftMessage.SnapshotResponse _ -> SNAPSHOT_ANSWER;
+            case RaftMessage.Removed _ -> REMOVED;
         };
     }
 }

@@ -16,43 +16,43 @@ final class WireReader {
         this.in = in.slice();
     }
 
-    int byteValue() throws MalformedMessage {
+    int byteValue() throws MalformedMessageException {
         need(Byte.BYTES);
         return in.get();
     }
 
-    boolean flag() throws MalformedMessage {
+    boolean flag() throws MalformedMessageException {
         return switch (byteValue()) {
             case 0 -> false;
             case 1 -> true;
-            default -> throw new MalformedMessage("not a flag");
+            default -> throw new MalformedMessageException("not a flag");
         };
     }
 
-    int intValue() throws MalformedMessage {
+    int intValue() throws MalformedMessageException {
         need(Integer.BYTES);
         return in.getInt();
     }
 
-    long longValue() throws MalformedMessage {
+    long longValue() throws MalformedMessageException {
         need(Long.BYTES);
         return in.getLong();
     }
 
     /** An index or a term: never negative. */
-    long count() throws MalformedMessage {
+    long count() throws MalformedMessageException {
         var value = longValue();
         if (value < 0) {
-            throw new MalformedMessage("negative number");
+            throw new MalformedMessageException("negative number");
         }
         return value;
     }
 
-    MemberId member() throws MalformedMessage {
+    MemberId member() throws MalformedMessageException {
         return new MemberId(longValue());
     }
 
-    Bytes bytes() throws MalformedMessage {
+    Bytes bytes() throws MalformedMessageException {
         var length = intValue();
         need(length);
         var raw = new byte[length];
@@ -60,7 +60,7 @@ final class WireReader {
         return Bytes.wrap(raw);
     }
 
-    List<String> texts() throws MalformedMessage {
+    List<String> texts() throws MalformedMessageException {
         var size = listSize(Integer.BYTES);
         var texts = new ArrayList<String>(size);
         for (int i = 0; i < size; i++) {
@@ -70,31 +70,31 @@ final class WireReader {
     }
 
     /** The size of a list whose items take at least {@code itemSize} bytes each. */
-    int listSize(int itemSize) throws MalformedMessage {
+    int listSize(int itemSize) throws MalformedMessageException {
         var size = intValue();
         if (size < 0 || size > in.remaining() / itemSize) {
-            throw new MalformedMessage("a list of " + size + " does not fit");
+            throw new MalformedMessageException("a list of " + size + " does not fit");
         }
         return size;
     }
 
-    <E extends Enum<E>> E oneOf(E[] values) throws MalformedMessage {
+    <E extends Enum<E>> E oneOf(E[] values) throws MalformedMessageException {
         var ordinal = byteValue();
         if (ordinal < 0 || ordinal >= values.length) {
-            throw new MalformedMessage("unknown value " + ordinal);
+            throw new MalformedMessageException("unknown value " + ordinal);
         }
         return values[ordinal];
     }
 
-    void end() throws MalformedMessage {
+    void end() throws MalformedMessageException {
         if (in.hasRemaining()) {
-            throw new MalformedMessage(in.remaining() + " bytes too many");
+            throw new MalformedMessageException(in.remaining() + " bytes too many");
         }
     }
 
-    private void need(int size) throws MalformedMessage {
+    private void need(int size) throws MalformedMessageException {
         if (size < 0 || size > in.remaining()) {
-            throw new MalformedMessage(size + " bytes wanted, " + in.remaining() + " left");
+            throw new MalformedMessageException(size + " bytes wanted, " + in.remaining() + " left");
         }
     }
 }

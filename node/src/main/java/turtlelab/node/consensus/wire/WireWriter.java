@@ -16,7 +16,7 @@ final class WireWriter {
     }
 
     WireWriter byteValue(int value) {
-        room(Byte.BYTES).put((byte) value);
+        ensureCapacity(Byte.BYTES).put((byte) value);
         return this;
     }
 
@@ -25,12 +25,12 @@ final class WireWriter {
     }
 
     WireWriter intValue(int value) {
-        room(Integer.BYTES).putInt(value);
+        ensureCapacity(Integer.BYTES).putInt(value);
         return this;
     }
 
     WireWriter longValue(long value) {
-        room(Long.BYTES).putLong(value);
+        ensureCapacity(Long.BYTES).putLong(value);
         return this;
     }
 
@@ -48,7 +48,7 @@ final class WireWriter {
 
     WireWriter bytes(Bytes value) {
         intValue(value.length());
-        room(value.length()).put(value.raw());
+        ensureCapacity(value.length()).put(value.raw());
         return this;
     }
 
@@ -67,7 +67,7 @@ final class WireWriter {
         return out.flip();
     }
 
-    private ByteBuffer room(int size) {
+    private ByteBuffer ensureCapacity(int size) {
         if (out.remaining() < size) {
             var grown = Math.max(out.capacity() * 2, out.position() + size);
             var position = out.position();

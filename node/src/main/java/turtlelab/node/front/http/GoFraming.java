@@ -81,21 +81,21 @@ final class GoFraming extends HttpGenerator {
 
     @Override
     public Result generateResponse(
-            MetaData.@Nullable Response answer,
+            MetaData.@Nullable Response response,
             boolean headOnly,
-            @Nullable ByteBuffer head,
+            @Nullable ByteBuffer header,
             @Nullable ByteBuffer chunkSize,
             @Nullable ByteBuffer content,
             boolean last)
             throws IOException {
-        boolean isOld =
-                isIdle() && answer != null && answer.getHttpVersion() == HttpVersion.HTTP_1_0;
-        var next = super.generateResponse(answer, headOnly, head, chunkSize, content, last);
+        boolean isHttp10 =
+                isIdle() && response != null && response.getHttpVersion() == HttpVersion.HTTP_1_0;
+        var next = super.generateResponse(response, headOnly, header, chunkSize, content, last);
         if (next != Result.FLUSH) {
             return next;
         }
-        if (isOld && head != null && !isUnreadable.getAsBoolean()) {
-            head.put(head.position() + MINOR_VERSION, (byte) '0');
+        if (isHttp10 && header != null && !isUnreadable.getAsBoolean()) {
+            header.put(header.position() + MINOR_VERSION, (byte) '0');
         }
         if (isLineEndSent && chunkSize != null) {
             chunkSize.position(chunkSize.position() + LINE_END.length);

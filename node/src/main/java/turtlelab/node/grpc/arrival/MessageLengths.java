@@ -21,7 +21,7 @@ final class MessageLengths {
     private int prefixSeen;
     private boolean compressed;
     private long length;
-    private long toCome;
+    private long remaining;
 
     /**
  * Scans the next data; returns the length of the longest message that begins in it.
@@ -30,9 +30,9 @@ final class MessageLengths {
         long longest = NONE;
         int at = data.readerIndex();
         while (at < data.writerIndex()) {
-            if (toCome > 0) {
-                long here = Math.min(toCome, data.writerIndex() - at);
-                toCome -= here;
+            if (remaining > 0) {
+                long here = Math.min(remaining, data.writerIndex() - at);
+                remaining -= here;
                 at += (int) here;
             } else if (begins(data.getByte(at++))) {
                 longest = Math.max(longest, compressed ? UNKNOWN : length);
@@ -44,8 +44,8 @@ final class MessageLengths {
     /**
  * Whether the current message has fully arrived.
  */
-    boolean isWhole() {
-        return toCome == 0 && prefixSeen == 0;
+    boolean isComplete() {
+        return remaining == 0 && prefixSeen == 0;
     }
 
     private boolean begins(byte next) {
@@ -60,7 +60,7 @@ final class MessageLengths {
             return false;
         }
         prefixSeen = 0;
-        toCome = length;
+        remaining = length;
         return true;
     }
 }

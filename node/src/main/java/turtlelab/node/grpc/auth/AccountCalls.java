@@ -31,15 +31,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.auth.Passwords;
+import turtlelab.node.auth.PasswordHasher;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.Reply;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.AccountChange;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.auth.Permission;
 import turtlelab.node.state.kv.KeyRange;
 
@@ -56,17 +56,17 @@ public final class AccountCalls {
     private static final int OPTIONS_FIELD = 3;
 
     private static final ByteString NO_PASSWORD = ByteString.fromHex("0801");
-    private final Guard guard;
-    private final Passwords passwords;
+    private final AuthGuard guard;
+    private final PasswordHasher passwordHasher;
     private final Executor hashing;
 
     /**
  * Creates the calls.
  * @param hashing runs the slow password hashing; may reject it when overloaded
  */
-    public AccountCalls(Guard guard, Passwords passwords, Executor hashing) {
+    public AccountCalls(AuthGuard guard, PasswordHasher passwordHasher, Executor hashing) {
         this.guard = guard;
-        this.passwords = passwords;
+        this.passwordHasher = passwordHasher;
         this.hashing = hashing;
     }
 
@@ -79,23 +79,23 @@ public final class AccountCalls {
                 .build();
     }
 
-    public UsersCall<AuthenticateRequest, AuthenticateResponse> login() {
-        return new LoginCall(guard, passwords, hashing);
+    public AuthenticatedCall<AuthenticateRequest, AuthenticateResponse> login() {
+        return new LoginCall(guard, passwordHasher, hashing);
     }
 
-    public CompletableFuture<Reply<AuthEnableResponse>> enable(
-            AuthEnableRequest request, Asker asker) {
-        return change(new AccountChange.Enable(), asker, AuthEnableResponse.getDefaultInstance());
+    public CompletableFuture<RpcResult<AuthEnableResponse>> enable(
+            AuthEnableRequest request, AuthInfo auth) {
+        return change(new AccountChange.Enable(), auth, AuthEnableResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthDisableResponse>> disable(
-            AuthDisableRequest request, Asker asker) {
-        return change(new AccountChange.Disable(), asker, AuthDisableResponse.getDefaultInstance());
+    public CompletableFuture<RpcResult<AuthDisableResponse>> disable(
+            AuthDisableRequest request, AuthInfo auth) {
+        return change(new AccountChange.Disable(), auth, AuthDisableResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthUserAddResponse>> addUser(
-            AuthUserAddRequest request, Asker asker) {
-        UsersCall<String, AuthUserAddResponse> adding =
+    public CompletableFuture<RpcResult<AuthUserAddResponse>> addUser(
+            AuthUserAddRequest request, AuthInfo auth) {
+        AuthenticatedCall<String, AuthUserAddResponse> adding =
                 (hash, by) ->
                         change(
                                 new AccountChange.AddUser(request.getName(), hash),
@@ -103,78 +103,78 @@ public final class AccountCalls {
                                 AuthUserAddResponse.getDefaultInstance());
         var options = request.getUnknownFields().getField(OPTIONS_FIELD).getLengthDelimitedList();
         return options.stream().anyMatch(it -> it.startsWith(NO_PASSWORD))
-                ? adding.answer("", asker)
-                : withHash(request, adding).answer(request.getPassword(), asker);
+                ? adding.handle("", auth)
+                : withHash(request, adding).handle(request.getPassword(), auth);
     }
 
-    public CompletableFuture<Reply<AuthUserChangePasswordResponse>> setPassword(
-            AuthUserChangePasswordRequest request, Asker asker) {
-        UsersCall<String, AuthUserChangePasswordResponse> setting =
+    public CompletableFuture<RpcResult<AuthUserChangePasswordResponse>> setPassword(
+            AuthUserChangePasswordRequest request, AuthInfo auth) {
+        AuthenticatedCall<String, AuthUserChangePasswordResponse> setting =
                 (hash, by) ->
                         change(
                                 new AccountChange.SetPassword(request.getName(), hash),
                                 by,
                                 AuthUserChangePasswordResponse.getDefaultInstance());
-        return withHash(request, setting).answer(request.getPassword(), asker);
+        return withHash(request, setting).handle(request.getPassword(), auth);
     }
 
-    public CompletableFuture<Reply<AuthUserDeleteResponse>> deleteUser(
-            AuthUserDeleteRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthUserDeleteResponse>> deleteUser(
+            AuthUserDeleteRequest request, AuthInfo auth) {
         return change(
                 new AccountChange.DeleteUser(request.getName()),
-                asker,
+                auth,
                 AuthUserDeleteResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthUserGrantRoleResponse>> grantRole(
-            AuthUserGrantRoleRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthUserGrantRoleResponse>> grantRole(
+            AuthUserGrantRoleRequest request, AuthInfo auth) {
         return change(
                 new AccountChange.GrantRole(request.getUser(), request.getRole()),
-                asker,
+                auth,
                 AuthUserGrantRoleResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthUserRevokeRoleResponse>> revokeRole(
-            AuthUserRevokeRoleRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthUserRevokeRoleResponse>> revokeRole(
+            AuthUserRevokeRoleRequest request, AuthInfo auth) {
         return change(
                 new AccountChange.RevokeRole(request.getName(), request.getRole()),
-                asker,
+                auth,
                 AuthUserRevokeRoleResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthRoleAddResponse>> addRole(
-            AuthRoleAddRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthRoleAddResponse>> addRole(
+            AuthRoleAddRequest request, AuthInfo auth) {
         return change(
                 new AccountChange.AddRole(request.getName()),
-                asker,
+                auth,
                 AuthRoleAddResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthRoleDeleteResponse>> deleteRole(
-            AuthRoleDeleteRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthRoleDeleteResponse>> deleteRole(
+            AuthRoleDeleteRequest request, AuthInfo auth) {
         return change(
                 new AccountChange.DeleteRole(request.getRole()),
-                asker,
+                auth,
                 AuthRoleDeleteResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthRoleRevokePermissionResponse>> forbid(
-            AuthRoleRevokePermissionRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthRoleRevokePermissionResponse>> revokePermission(
+            AuthRoleRevokePermissionRequest request, AuthInfo auth) {
         return change(
-                new AccountChange.Forbid(
+                new AccountChange.RevokePermission(
                         request.getRole(), range(request.getKey(), request.getRangeEnd())),
-                asker,
+                auth,
                 AuthRoleRevokePermissionResponse.getDefaultInstance());
     }
 
-    public CompletableFuture<Reply<AuthRoleGrantPermissionResponse>> permit(
-            AuthRoleGrantPermissionRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthRoleGrantPermissionResponse>> grantPermission(
+            AuthRoleGrantPermissionRequest request, AuthInfo auth) {
         var given = request.getPerm();
         var type = given.getPermType();
         if (!request.hasPerm() || type == io.etcd.jetcd.api.Permission.Type.UNRECOGNIZED) {
             return CompletableFuture.completedFuture(
-                    Reply.failed(
-                            guard.refusal(asker, Demand.Rank.ROOT)
+                    RpcResult.failed(
+                            guard.check(auth, RequiredPermission.Level.ROOT)
                                     .orElse(EtcdError.NO_PERMISSION_GIVEN)));
         }
         var permission =
@@ -183,8 +183,8 @@ public final class AccountCalls {
                         type != io.etcd.jetcd.api.Permission.Type.WRITE,
                         type != io.etcd.jetcd.api.Permission.Type.READ);
         return change(
-                new AccountChange.Permit(request.getName(), permission),
-                asker,
+                new AccountChange.GrantPermission(request.getName(), permission),
+                auth,
                 AuthRoleGrantPermissionResponse.getDefaultInstance());
     }
 
@@ -193,18 +193,18 @@ public final class AccountCalls {
     }
 
     /** Uses the request's {@code hashedPassword} when it has no plain password. */
-    private <A> UsersCall<String, A> withHash(Message request, UsersCall<String, A> call) {
+    private <A> AuthenticatedCall<String, A> withHash(Message request, AuthenticatedCall<String, A> call) {
         var given = HashedPasswordField.read(request);
-        return (password, asker) -> {
+        return (password, auth) -> {
             if (given.isEmpty() || !password.isEmpty()) {
-                return hashed(call).answer(password, asker);
+                return hashed(call).handle(password, auth);
             }
             var hash = HashedPasswordField.decode(given);
             return hash.isPresent()
-                    ? call.answer(hash.get(), asker)
+                    ? call.handle(hash.get(), auth)
                     : CompletableFuture.completedFuture(
-                            Reply.failed(
-                                    guard.refusal(asker, Demand.Rank.ROOT)
+                            RpcResult.failed(
+                                    guard.check(auth, RequiredPermission.Level.ROOT)
                                             .orElse(EtcdError.INVALID_AUTH_CHANGE)));
         };
     }
@@ -212,13 +212,13 @@ public final class AccountCalls {
     /**
  * Hashes the password before the call, but only after checking that the user is root.
  */
-    private <A> UsersCall<String, A> hashed(UsersCall<String, A> call) {
-        UsersCall<String, A> working =
-                (password, asker) ->
+    private <A> AuthenticatedCall<String, A> hashed(AuthenticatedCall<String, A> call) {
+        AuthenticatedCall<String, A> working =
+                (password, auth) ->
                         CompletableFuture.supplyAsync(() -> hash(password), hashing)
-                                .thenCompose(hash -> call.answer(hash, asker));
-        return (password, asker) ->
-                guard.upToDate(() -> guard.only(Demand.Rank.ROOT, working).answer(password, asker));
+                                .thenCompose(hash -> call.handle(hash, auth));
+        return (password, auth) ->
+                guard.afterReadIndex(() -> guard.require(RequiredPermission.Level.ROOT, working).handle(password, auth));
     }
 
     private String hash(String password) {
@@ -227,23 +227,23 @@ public final class AccountCalls {
                     "a password of fewer than {} characters was set: it is easy to guess",
                     SHORT_PASSWORD);
         }
-        return passwords.hash(password);
+        return passwordHasher.hash(password);
     }
 
-    private <A extends Message> CompletableFuture<Reply<A>> change(
-            AccountChange change, Asker asker, A empty) {
+    private <A extends Message> CompletableFuture<RpcResult<A>> change(
+            AccountChange change, AuthInfo auth, A empty) {
         return guard.replica()
-                .execute(Command.sentBy(asker, new Command.ChangeAccounts(change)))
-                .thenApply(outcome -> Reply.of(outcome, _ -> headed(empty)));
+                .execute(Command.sentBy(auth, new Command.ChangeAccounts(change)))
+                .thenApply(outcome -> RpcResult.of(outcome, _ -> withHeader(empty)));
     }
 
     @SuppressWarnings("unchecked") // A message's builder builds the same type.
-    private <A extends Message> A headed(A empty) {
+    private <A extends Message> A withHeader(A empty) {
         return (A)
                 empty.toBuilder()
                         .setField(
                                 empty.getDescriptorForType().findFieldByName("header"),
-                                new Headers(guard.replica()).now())
+                                new ResponseHeaders(guard.replica()).now())
                         .build();
     }
 }

@@ -16,81 +16,81 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.Reply;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.state.auth.Accounts;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.RequiredPermission;
 
 /**
  * The read-only calls of etcd's Auth service, all linearizable.
  */
-public record AccountReads(Guard guard) {
-    public CompletableFuture<Reply<AuthUserGetResponse>> user(
-            AuthUserGetRequest request, Asker asker) {
-        var answer = AuthUserGetResponse.newBuilder();
+public record AccountReads(AuthGuard guard) {
+    public CompletableFuture<RpcResult<AuthUserGetResponse>> user(
+            AuthUserGetRequest request, AuthInfo auth) {
+        var response = AuthUserGetResponse.newBuilder();
         return read(
-                asker,
-                new Demand.BeUser(request.getName()),
+                auth,
+                new RequiredPermission.BeUser(request.getName()),
                 all ->
                         all.user(request.getName())
-                                .map(it -> answer.setHeader(header()).addAllRoles(it.roles()))
-                                .map(it -> Reply.ok(it.build()))
-                                .orElse(Reply.failed(EtcdError.USER_NOT_FOUND)));
+                                .map(it -> response.setHeader(header()).addAllRoles(it.roles()))
+                                .map(it -> RpcResult.ok(it.build()))
+                                .orElse(RpcResult.failed(EtcdError.USER_NOT_FOUND)));
     }
 
-    public CompletableFuture<Reply<AuthRoleGetResponse>> role(
-            AuthRoleGetRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<AuthRoleGetResponse>> role(
+            AuthRoleGetRequest request, AuthInfo auth) {
         return read(
-                asker, new Demand.HaveRole(request.getRole()), all -> told(all, request.getRole()));
+                auth, new RequiredPermission.HaveRole(request.getRole()), all -> describe(all, request.getRole()));
     }
 
-    public CompletableFuture<Reply<AuthUserListResponse>> users(
-            AuthUserListRequest request, Asker asker) {
-        var answer = AuthUserListResponse.newBuilder();
+    public CompletableFuture<RpcResult<AuthUserListResponse>> users(
+            AuthUserListRequest request, AuthInfo auth) {
+        var response = AuthUserListResponse.newBuilder();
         return read(
-                asker,
-                Demand.Rank.ROOT,
-                all -> Reply.ok(answer.setHeader(header()).addAllUsers(all.userNames()).build()));
+                auth,
+                RequiredPermission.Level.ROOT,
+                all -> RpcResult.ok(response.setHeader(header()).addAllUsers(all.userNames()).build()));
     }
 
-    public CompletableFuture<Reply<AuthRoleListResponse>> roles(
-            AuthRoleListRequest request, Asker asker) {
-        var answer = AuthRoleListResponse.newBuilder();
+    public CompletableFuture<RpcResult<AuthRoleListResponse>> roles(
+            AuthRoleListRequest request, AuthInfo auth) {
+        var response = AuthRoleListResponse.newBuilder();
         return read(
-                asker,
-                Demand.Rank.ROOT,
-                all -> Reply.ok(answer.setHeader(header()).addAllRoles(all.roleNames()).build()));
+                auth,
+                RequiredPermission.Level.ROOT,
+                all -> RpcResult.ok(response.setHeader(header()).addAllRoles(all.roleNames()).build()));
     }
 
-    public CompletableFuture<Reply<DynamicMessage>> status(DynamicMessage request, Asker asker) {
-        return read(asker, Demand.Rank.ROOT, all -> Reply.ok(AuthStatus.response(header(), all)));
+    public CompletableFuture<RpcResult<DynamicMessage>> status(DynamicMessage request, AuthInfo auth) {
+        return read(auth, RequiredPermission.Level.ROOT, all -> RpcResult.ok(AuthStatus.response(header(), all)));
     }
 
-    private Reply<AuthRoleGetResponse> told(Accounts all, String name) {
+    private RpcResult<AuthRoleGetResponse> describe(Accounts all, String name) {
         var role = all.role(name);
         if (role.isEmpty()) {
-            return Reply.failed(EtcdError.ROLE_NOT_FOUND);
+            return RpcResult.failed(EtcdError.ROLE_NOT_FOUND);
         }
-        var answer = AuthRoleGetResponse.newBuilder().setHeader(header());
+        var response = AuthRoleGetResponse.newBuilder().setHeader(header());
         for (var each : role.get()) {
             var one = each.reads() ? Permission.Type.READ : Permission.Type.WRITE;
-            answer.addPermBuilder()
+            response.addPermBuilder()
                     .setPermType(each.reads() && each.writes() ? Permission.Type.READWRITE : one)
                     .setKey(ByteString.copyFrom(each.range().key().raw()))
                     .setRangeEnd(ByteString.copyFrom(each.range().end().raw()));
         }
-        return Reply.ok(answer.build());
+        return RpcResult.ok(response.build());
     }
 
-    private <A> CompletableFuture<Reply<A>> read(
-            Asker asker, Demand demand, Function<Accounts, Reply<A>> telling) {
-        Supplier<Reply<A>> told = () -> telling.apply(guard.replica().state().accounts());
-        return guard.upToDate(
-                () -> CompletableFuture.completedFuture(guard.reading(asker, demand, told)));
+    private <A> CompletableFuture<RpcResult<A>> read(
+            AuthInfo auth, RequiredPermission required, Function<Accounts, RpcResult<A>> query) {
+        Supplier<RpcResult<A>> describe = () -> query.apply(guard.replica().state().accounts());
+        return guard.afterReadIndex(
+                () -> CompletableFuture.completedFuture(guard.authorizedRead(auth, required, describe)));
     }
 
     private ResponseHeader header() {
-        return new Headers(guard.replica()).now();
+        return new ResponseHeaders(guard.replica()).now();
     }
 }

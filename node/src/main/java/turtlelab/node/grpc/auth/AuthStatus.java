@@ -1,6 +1,6 @@
 package turtlelab.node.grpc.auth;
 
-import static turtlelab.node.grpc.newer.NewerCall.field;
+import static turtlelab.node.grpc.newer.DynamicRpc.field;
 
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
 import com.google.protobuf.DynamicMessage;
@@ -8,15 +8,15 @@ import io.etcd.jetcd.api.AuthGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import turtlelab.node.grpc.newer.NewerCall;
+import turtlelab.node.grpc.newer.DynamicRpc;
 import turtlelab.node.state.auth.Accounts;
 
 /**
  * The AuthStatus call of etcd 3.5, which reports whether authentication is enabled.
  */
 public final class AuthStatus {
-    private static final NewerCall CALL =
-            NewerCall.of(
+    private static final DynamicRpc CALL =
+            DynamicRpc.of(
                     AuthGrpc.SERVICE_NAME,
                     "AuthStatus",
                     List.of(
@@ -31,7 +31,7 @@ public final class AuthStatus {
     }
 
     static DynamicMessage response(ResponseHeader header, Accounts accounts) {
-        return CALL.answer(header)
+        return CALL.newResponse(header)
                 .setField(CALL.response().findFieldByNumber(2), accounts.enabled())
                 .setField(CALL.response().findFieldByNumber(3), accounts.revision())
                 .build();

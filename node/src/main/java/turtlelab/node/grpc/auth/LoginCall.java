@@ -5,27 +5,27 @@ import io.etcd.jetcd.api.AuthenticateResponse;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import turtlelab.node.auth.Passwords;
-import turtlelab.node.auth.SignedTokens;
+import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.auth.JwtTokens;
 import turtlelab.node.auth.SimpleTokens;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.Reply;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.auth.Accounts;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.User;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.AuthUser;
 
 /**
  * The Authenticate call, which issues a token for a password.
  * @param hashing runs the slow password hashing; may reject it when overloaded
  */
-record LoginCall(Guard guard, Passwords passwords, Executor hashing)
-        implements UsersCall<AuthenticateRequest, AuthenticateResponse> {
+record LoginCall(AuthGuard guard, PasswordHasher passwordHasher, Executor hashing)
+        implements AuthenticatedCall<AuthenticateRequest, AuthenticateResponse> {
     @Override
-    public CompletableFuture<Reply<AuthenticateResponse>> answer(
-            AuthenticateRequest request, Asker asker) {
-        return guard.upToDate(
+    public CompletableFuture<RpcResult<AuthenticateResponse>> handle(
+            AuthenticateRequest request, AuthInfo auth) {
+        return guard.afterReadIndex(
                 () ->
                         accounts().enabled()
                                 ? CompletableFuture.completedFuture(request)
@@ -33,52 +33,52 @@ record LoginCall(Guard guard, Passwords passwords, Executor hashing)
                                 : failed(EtcdError.AUTH_OFF));
     }
 
-    private CompletableFuture<Reply<AuthenticateResponse>> check(AuthenticateRequest request) {
+    private CompletableFuture<RpcResult<AuthenticateResponse>> check(AuthenticateRequest request) {
         var name = request.getName();
-        var hash = accounts().user(name).map(User::hash);
+        var hash = accounts().user(name).map(AuthUser::hash);
         if (hash.filter(String::isEmpty).isPresent()) {
             return failed(EtcdError.HAS_NO_PASSWORD);
         }
-        boolean isRight = isRight(request.getPassword(), hash);
+        boolean matches = matches(request.getPassword(), hash);
         var now = accounts(); // the password may have been changed meanwhile
-        if (!isRight || !now.user(name).map(User::hash).equals(hash)) {
+        if (!matches || !now.user(name).map(AuthUser::hash).equals(hash)) {
             return failed(EtcdError.AUTH_FAILED);
         }
         return switch (guard.tokens().orElse(null)) {
             case null -> failed(EtcdError.AUTH_FAILED);
             case SimpleTokens simple ->
-                    announce(simple.draw(), new Asker(Asker.Proof.LOGIN, name, now.revision()));
-            case SignedTokens signed ->
+                    replicateToken(simple.newSecret(), new AuthInfo(AuthInfo.Method.LOGIN, name, now.revision()));
+            case JwtTokens signed ->
                     CompletableFuture.completedFuture(
                             signed.issue(name, now.revision())
-                                    .map(this::told)
-                                    .map(Reply::ok)
-                                    .orElse(Reply.failed(EtcdError.CANNOT_SIGN)));
+                                    .map(this::response)
+                                    .map(RpcResult::ok)
+                                    .orElse(RpcResult.failed(EtcdError.CANNOT_SIGN)));
         };
     }
 
-    private boolean isRight(String password, Optional<String> hash) {
+    private boolean matches(String password, Optional<String> hash) {
         if (hash.isEmpty()) {
-            var _ = passwords.hash(password); // so timing does not reveal which users exist
+            var _ = passwordHasher.hash(password); // so timing does not reveal which users exist
             return false;
         }
         try {
-            return passwords.isRight(password, hash.get());
+            return passwordHasher.matches(password, hash.get());
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             return false;
         }
     }
 
-    private CompletableFuture<Reply<AuthenticateResponse>> announce(String letters, Asker holder) {
+    private CompletableFuture<RpcResult<AuthenticateResponse>> replicateToken(String secret, AuthInfo user) {
         return guard.replica()
-                .execute(new Command.LogIn(SimpleTokens.digest(letters), holder))
-                .thenApply(outcome -> Reply.of(outcome, it -> told(letters + "." + it.index())));
+                .execute(new Command.LogIn(SimpleTokens.digest(secret), user))
+                .thenApply(outcome -> RpcResult.of(outcome, it -> response(secret + "." + it.index())));
     }
 
-    private AuthenticateResponse told(String token) {
+    private AuthenticateResponse response(String token) {
         return AuthenticateResponse.newBuilder()
-                .setHeader(new Headers(guard.replica()).now())
+                .setHeader(new ResponseHeaders(guard.replica()).now())
                 .setToken(token)
                 .build();
     }
@@ -87,7 +87,7 @@ record LoginCall(Guard guard, Passwords passwords, Executor hashing)
         return guard.replica().state().accounts();
     }
 
-    private static <A> CompletableFuture<Reply<A>> failed(EtcdError error) {
-        return CompletableFuture.completedFuture(Reply.failed(error));
+    private static <A> CompletableFuture<RpcResult<A>> failed(EtcdError error) {
+        return CompletableFuture.completedFuture(RpcResult.failed(error));
     }
 }

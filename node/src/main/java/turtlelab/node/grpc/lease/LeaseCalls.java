@@ -11,41 +11,41 @@ import io.etcd.jetcd.api.LeaseTimeToLiveResponse;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.Reply;
-import turtlelab.node.grpc.auth.Guard;
-import turtlelab.node.lease.LeaseAnswer;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.RpcResult;
+import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.lease.LeaseResult;
 import turtlelab.node.lease.Lessor;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.kv.KeyRange;
 
 /** The unary calls of etcd's Lease service. */
 public final class LeaseCalls {
     private static final int NO_LEASE = -1;
 
-    private final Guard guard;
+    private final AuthGuard guard;
     private final Lessor lessor;
-    private final Headers headers;
+    private final ResponseHeaders headers;
     private final Executor readers;
 
     /**
  * Creates the calls.
  * @param readers runs potentially large reads
  */
-    public LeaseCalls(Guard guard, Lessor lessor, Executor readers) {
+    public LeaseCalls(AuthGuard guard, Lessor lessor, Executor readers) {
         this.guard = guard;
         this.lessor = lessor;
-        this.headers = new Headers(guard.replica());
+        this.headers = new ResponseHeaders(guard.replica());
         this.readers = readers;
     }
 
-    public CompletableFuture<Reply<LeaseGrantResponse>> grant(
-            LeaseGrantRequest request, Asker asker) {
-        return lessor.grant(request.getID(), request.getTTL(), asker)
+    public CompletableFuture<RpcResult<LeaseGrantResponse>> grant(
+            LeaseGrantRequest request, AuthInfo auth) {
+        return lessor.grant(request.getID(), request.getTTL(), auth)
                 .thenApply(
                         grant ->
-                                Reply.of(
+                                RpcResult.of(
                                         grant.outcome(),
                                         _ ->
                                                 LeaseGrantResponse.newBuilder()
@@ -55,12 +55,12 @@ public final class LeaseCalls {
                                                         .build()));
     }
 
-    public CompletableFuture<Reply<LeaseRevokeResponse>> revoke(
-            LeaseRevokeRequest request, Asker asker) {
-        return lessor.revoke(request.getID(), asker)
+    public CompletableFuture<RpcResult<LeaseRevokeResponse>> revoke(
+            LeaseRevokeRequest request, AuthInfo auth) {
+        return lessor.revoke(request.getID(), auth)
                 .thenApply(
                         outcome ->
-                                Reply.of(
+                                RpcResult.of(
                                         outcome,
                                         _ ->
                                                 LeaseRevokeResponse.newBuilder()
@@ -68,47 +68,47 @@ public final class LeaseCalls {
                                                         .build()));
     }
 
-    public CompletableFuture<Reply<LeaseTimeToLiveResponse>> timeToLive(
-            LeaseTimeToLiveRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<LeaseTimeToLiveResponse>> timeToLive(
+            LeaseTimeToLiveRequest request, AuthInfo auth) {
         return lessor.timeToLive(request.getID(), request.getKeys())
                 .thenApplyAsync(
-                        answer ->
-                                guard.reading(
-                                        asker,
-                                        toBeTold(answer),
-                                        () -> told(request.getID(), answer)),
+                        result ->
+                                guard.authorizedRead(
+                                        auth,
+                                        permissionFor(result),
+                                        () -> ttlResponse(request.getID(), result)),
                         readers);
     }
 
-    public CompletableFuture<Reply<DynamicMessage>> leases(DynamicMessage request, Asker asker) {
+    public CompletableFuture<RpcResult<DynamicMessage>> leases(DynamicMessage request, AuthInfo auth) {
         return CompletableFuture.supplyAsync(
-                () -> guard.reading(asker, new Demand.AllLeases(), this::list), readers);
+                () -> guard.authorizedRead(auth, new RequiredPermission.AllLeases(), this::list), readers);
     }
 
-    private Reply<DynamicMessage> list() {
-        return Reply.ok(LeaseListing.response(headers.now(), lessor.list()));
+    private RpcResult<DynamicMessage> list() {
+        return RpcResult.ok(LeaseListing.response(headers.now(), lessor.list()));
     }
 
-    private Reply<LeaseTimeToLiveResponse> told(long id, LeaseAnswer answer) {
+    private RpcResult<LeaseTimeToLiveResponse> ttlResponse(long id, LeaseResult result) {
         var response = LeaseTimeToLiveResponse.newBuilder().setHeader(headers.now()).setID(id);
-        return switch (answer) {
-            case LeaseAnswer.Running(var left, var granted, var keys) -> {
+        return switch (result) {
+            case LeaseResult.Alive(var left, var granted, var keys) -> {
                 response.setTTL(left).setGrantedTTL(granted);
                 keys.forEach(key -> response.addKeys(UnsafeByteOperations.unsafeWrap(key.raw())));
-                yield Reply.ok(response.build());
+                yield RpcResult.ok(response.build());
             }
-            case LeaseAnswer.Gone _ -> Reply.ok(response.setTTL(NO_LEASE).build());
-            case LeaseAnswer.Failed(var reason) -> Reply.failed(EtcdError.of(reason));
-            case LeaseAnswer.TimedOut _ -> Reply.failed(EtcdError.TIMED_OUT);
+            case LeaseResult.NotFound _ -> RpcResult.ok(response.setTTL(NO_LEASE).build());
+            case LeaseResult.Failed(var reason) -> RpcResult.failed(EtcdError.of(reason));
+            case LeaseResult.TimedOut _ -> RpcResult.failed(EtcdError.TIMED_OUT);
         };
     }
 
     /**
  * Authorization uses the keys that the leader returned, not the local ones.
  */
-    private static Demand toBeTold(LeaseAnswer answer) {
-        return answer instanceof LeaseAnswer.Running(_, _, var keys) && !keys.isEmpty()
-                ? Demand.reading(keys.stream().map(KeyRange::single).toList())
-                : Demand.Rank.ANY_USER;
+    private static RequiredPermission permissionFor(LeaseResult result) {
+        return result instanceof LeaseResult.Alive(_, _, var keys) && !keys.isEmpty()
+                ? RequiredPermission.reading(keys.stream().map(KeyRange::single).toList())
+                : RequiredPermission.Level.ANY_USER;
     }
 }

@@ -1,6 +1,6 @@
 package turtlelab.node.grpc.lease;
 
-import static turtlelab.node.grpc.newer.NewerCall.field;
+import static turtlelab.node.grpc.newer.DynamicRpc.field;
 
 import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.DescriptorProtos.FieldDescriptorProto;
@@ -10,12 +10,12 @@ import io.etcd.jetcd.api.LeaseGrpc;
 import io.etcd.jetcd.api.ResponseHeader;
 import io.grpc.MethodDescriptor;
 import java.util.List;
-import turtlelab.node.grpc.newer.NewerCall;
+import turtlelab.node.grpc.newer.DynamicRpc;
 
 /** The call that lists leases, with its messages, which jetcd's library does not know yet. */
 public final class LeaseListing {
-    private static final NewerCall CALL =
-            NewerCall.of(
+    private static final DynamicRpc CALL =
+            DynamicRpc.of(
                     LeaseGrpc.SERVICE_NAME,
                     "LeaseLeases",
                     List.of(
@@ -34,7 +34,7 @@ public final class LeaseListing {
     }
 
     static DynamicMessage response(ResponseHeader header, List<Long> ids) {
-        var response = CALL.answer(header);
+        var response = CALL.newResponse(header);
         var leases = CALL.response().findFieldByNumber(2);
         var status = leases.getMessageType();
         for (var id : ids) {

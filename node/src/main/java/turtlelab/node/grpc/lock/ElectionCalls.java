@@ -17,40 +17,40 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.Reply;
-import turtlelab.node.grpc.ToWire;
-import turtlelab.node.grpc.auth.Guard;
-import turtlelab.node.grpc.lock.WaitingCall.Client;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.RpcResult;
+import turtlelab.node.grpc.ResponseMapper;
+import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.lock.BlockingCall.Client;
 import turtlelab.node.grpc.stream.StreamServer;
-import turtlelab.node.lease.queue.Entry;
-import turtlelab.node.lease.queue.Place;
-import turtlelab.node.lease.queue.Queues;
+import turtlelab.node.lease.queue.EnqueueResult;
+import turtlelab.node.lease.queue.LockKey;
+import turtlelab.node.lease.queue.LockQueues;
 import turtlelab.node.replica.Outcome;
-import turtlelab.node.state.Result;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.ApplyResult;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.kv.KeyValue;
 import turtlelab.node.state.kv.KvResult;
 
 /** The calls of etcd's Election service. */
 public final class ElectionCalls {
-    private final Guard guard;
-    private final Queues queues;
-    private final Headers headers;
+    private final AuthGuard guard;
+    private final LockQueues queues;
+    private final ResponseHeaders headers;
 
-    public ElectionCalls(Guard guard, Queues queues) {
+    public ElectionCalls(AuthGuard guard, LockQueues queues) {
         this.guard = guard;
         this.queues = queues;
-        this.headers = new Headers(guard.replica());
+        this.headers = new ResponseHeaders(guard.replica());
     }
 
     /** Waits until the candidate leads. */
     public StreamServer<CampaignRequest, CampaignResponse> campaign() {
-        return new WaitingCall<>(
+        return new BlockingCall<>(
                 "campaign",
                 guard,
-                it -> Demand.readingAndWriting(Queues.keysOf(bytes(it.getName()))),
+                it -> RequiredPermission.readingAndWriting(LockQueues.keysOf(bytes(it.getName()))),
                 this::campaign);
     }
 
@@ -58,32 +58,32 @@ public final class ElectionCalls {
  * Streams the current leader and every later change.
  */
     public StreamServer<LeaderRequest, LeaderResponse> observe() {
-        return new WaitingCall<>(
+        return new BlockingCall<>(
                 "observe",
                 guard,
-                ElectionCalls::toLookAt,
+                ElectionCalls::readPermission,
                 (request, client) ->
                         queues.observe(
                                 bytes(request.getName()),
-                                (leader, revision) -> client.send(told(leader, revision)),
+                                (leader, revision) -> client.send(leaderResponse(leader, revision)),
                                 client.waiter()));
     }
 
     private void campaign(CampaignRequest request, Client<CampaignResponse> client)
             throws InterruptedException {
         var entry =
-                queues.as(client.asker())
-                        .enter(
+                queues.as(client.auth())
+                        .enqueue(
                                 bytes(request.getName()),
                                 request.getLease(),
                                 bytes(request.getValue()));
         switch (entry) {
-            case Entry.Failed(var outcome) -> client.fail(Errors.of(outcome));
-            case Entry.Taken taken -> {
-                if (Turn.await(queues.as(client.asker()), taken, client.waiter()).isPresent()) {
+            case EnqueueResult.Failed(var outcome) -> client.fail(LockErrors.of(outcome));
+            case EnqueueResult.Queued queued -> {
+                if (LockWait.await(queues.as(client.auth()), queued, client.waiter()).isPresent()) {
                     // As in etcd, the revision of the candidate's put, however long it waited.
-                    var header = headers.at(taken.revision());
-                    client.finish(elected(request, taken.place(), header));
+                    var header = headers.at(queued.revision());
+                    client.finish(elected(request, queued.lockKey(), header));
                 } else {
                     client.fail(EtcdError.SESSION_EXPIRED);
                 }
@@ -92,108 +92,108 @@ public final class ElectionCalls {
     }
 
     private static CampaignResponse elected(
-            CampaignRequest request, Place place, ResponseHeader header) {
+            CampaignRequest request, LockKey lockKey, ResponseHeader header) {
         return CampaignResponse.newBuilder()
                 .setHeader(header)
                 .setLeader(
                         LeaderKey.newBuilder()
                                 .setName(request.getName())
-                                .setKey(UnsafeByteOperations.unsafeWrap(place.key().raw()))
-                                .setRev(place.createRevision())
-                                .setLease(place.lease()))
+                                .setKey(UnsafeByteOperations.unsafeWrap(lockKey.key().raw()))
+                                .setRev(lockKey.createRevision())
+                                .setLease(lockKey.lease()))
                 .build();
     }
 
     /**
  * Updates the leader's value, if it is still the leader.
  */
-    public CompletableFuture<Reply<ProclaimResponse>> proclaim(
-            ProclaimRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<ProclaimResponse>> proclaim(
+            ProclaimRequest request, AuthInfo auth) {
         if (!request.hasLeader()) {
             return failed(EtcdError.NO_LEADER_FIELD);
         }
         if (request.getLeader().getKey().isEmpty()) {
             return failed(EtcdError.NO_LOCK_KEY);
         }
-        return queues.as(asker)
-                .set(place(request.getLeader()), bytes(request.getValue()))
+        return queues.as(auth)
+                .set(lockKey(request.getLeader()), bytes(request.getValue()))
                 .thenApply(
                         outcome ->
                                 outcome instanceof Outcome.Applied done && isDone(done)
-                                        ? Reply.ok(
+                                        ? RpcResult.ok(
                                                 ProclaimResponse.newBuilder()
                                                         .setHeader(headers.of(done))
                                                         .build())
-                                        : Reply.failed(Errors.of(outcome)));
+                                        : RpcResult.failed(LockErrors.of(outcome)));
     }
 
     private static boolean isDone(Outcome.Applied outcome) {
-        return outcome.result() instanceof Result.Kv(KvResult.TxnDone(var succeeded, _, _), _)
+        return outcome.result() instanceof ApplyResult.Kv(KvResult.TxnDone(var succeeded, _, _), _)
                 && succeeded;
     }
 
     /**
  * Returns the current leader.
  */
-    public CompletableFuture<Reply<LeaderResponse>> leader(LeaderRequest request, Asker asker) {
-        Supplier<Reply<LeaderResponse>> look = () -> leader(queues.first(bytes(request.getName())));
-        return guard.upToDate(
+    public CompletableFuture<RpcResult<LeaderResponse>> leader(LeaderRequest request, AuthInfo auth) {
+        Supplier<RpcResult<LeaderResponse>> lookup = () -> leader(queues.first(bytes(request.getName())));
+        return guard.afterReadIndex(
                         () ->
                                 CompletableFuture.completedFuture(
-                                        guard.reading(asker, toLookAt(request), look)))
-                .thenApply(Errors::in);
+                                        guard.authorizedRead(auth, readPermission(request), lookup)))
+                .thenApply(LockErrors::translate);
     }
 
-    private Reply<LeaderResponse> leader(Queues.Look look) {
-        return look.found()
-                .map(leader -> Reply.ok(told(leader, look.revision())))
-                .orElse(Reply.failed(EtcdError.NOBODY_ELECTED));
+    private RpcResult<LeaderResponse> leader(LockQueues.Lookup lookup) {
+        return lookup.found()
+                .map(leader -> RpcResult.ok(leaderResponse(leader, lookup.revision())))
+                .orElse(RpcResult.failed(EtcdError.NOBODY_ELECTED));
     }
 
     /**
  * Gives up leadership; succeeds even if it was already lost.
  */
-    public CompletableFuture<Reply<ResignResponse>> resign(ResignRequest request, Asker asker) {
+    public CompletableFuture<RpcResult<ResignResponse>> resign(ResignRequest request, AuthInfo auth) {
         if (!request.hasLeader()) {
             return failed(EtcdError.NO_LEADER_FIELD);
         }
         if (request.getLeader().getKey().isEmpty()) {
             return failed(EtcdError.NO_LOCK_KEY);
         }
-        return queues.as(asker)
-                .leave(place(request.getLeader()))
+        return queues.as(auth)
+                .leave(lockKey(request.getLeader()))
                 .thenApply(
                         outcome ->
-                                Reply.of(
+                                RpcResult.of(
                                         outcome,
                                         resigned ->
                                                 ResignResponse.newBuilder()
                                                         .setHeader(headers.of(resigned))
                                                         .build()))
-                .thenApply(Errors::in);
+                .thenApply(LockErrors::translate);
     }
 
-    private LeaderResponse told(KeyValue leader, long revision) {
+    private LeaderResponse leaderResponse(KeyValue leader, long revision) {
         return LeaderResponse.newBuilder()
                 .setHeader(headers.at(revision))
-                .setKv(ToWire.keyValue(leader))
+                .setKv(ResponseMapper.keyValue(leader))
                 .build();
     }
 
-    private static Place place(LeaderKey leader) {
-        var folder = bytes(leader.getName());
-        return new Place(folder, bytes(leader.getKey()), leader.getRev(), leader.getLease(), false);
+    private static LockKey lockKey(LeaderKey leader) {
+        var prefix = bytes(leader.getName());
+        return new LockKey(prefix, bytes(leader.getKey()), leader.getRev(), leader.getLease(), false);
     }
 
     private static Bytes bytes(ByteString string) {
         return Bytes.wrap(string.toByteArray());
     }
 
-    private static <A> CompletableFuture<Reply<A>> failed(EtcdError error) {
-        return CompletableFuture.completedFuture(Reply.failed(error));
+    private static <A> CompletableFuture<RpcResult<A>> failed(EtcdError error) {
+        return CompletableFuture.completedFuture(RpcResult.failed(error));
     }
 
-    private static Demand toLookAt(LeaderRequest request) {
-        return Demand.reading(List.of(Queues.keysOf(bytes(request.getName()))));
+    private static RequiredPermission readPermission(LeaderRequest request) {
+        return RequiredPermission.reading(List.of(LockQueues.keysOf(bytes(request.getName()))));
     }
 }

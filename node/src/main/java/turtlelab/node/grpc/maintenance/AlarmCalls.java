@@ -9,11 +9,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Reply;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.replica.Outcome;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
-import turtlelab.node.state.Result;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 
@@ -32,18 +32,18 @@ final class AlarmCalls {
         this.replica = replica;
     }
 
-    CompletableFuture<Reply<AlarmResponse>> alarm(AlarmRequest request) {
+    CompletableFuture<RpcResult<AlarmResponse>> alarm(AlarmRequest request) {
         return switch (request.getAction()) {
             case GET -> list(request.getAlarmValue());
             case ACTIVATE ->
                     kind(request.getAlarmValue())
                             .map(kind -> change(new Command.RaiseAlarm(raised(request, kind))))
-                            .orElseGet(() -> answer(Reply.failed(EtcdError.UNKNOWN_ALARM)));
+                            .orElseGet(() -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM)));
             case DEACTIVATE ->
                     kind(request.getAlarmValue())
                             .map(kind -> change(new Command.DisarmAlarm(raised(request, kind))))
-                            .orElseGet(() -> answer(Reply.ok(message(List.of()))));
-            case UNRECOGNIZED -> answer(Reply.failed(EtcdError.UNKNOWN_ALARM));
+                            .orElseGet(() -> completed(RpcResult.ok(message(List.of()))));
+            case UNRECOGNIZED -> completed(RpcResult.failed(EtcdError.UNKNOWN_ALARM));
         };
     }
 
@@ -55,13 +55,13 @@ final class AlarmCalls {
                 .formatted(Long.toUnsignedString(alarm.member().value()), alarm.alarm());
     }
 
-    private CompletableFuture<Reply<AlarmResponse>> list(int number) {
-        return replica.readPoint()
+    private CompletableFuture<RpcResult<AlarmResponse>> list(int number) {
+        return replica.readIndex()
                 .thenApply(
-                        point ->
-                                point.confirmed()
-                                        ? Reply.ok(message(listed(number)))
-                                        : Reply.failed(EtcdError.of(point)));
+                        readIndex ->
+                                readIndex.confirmed()
+                                        ? RpcResult.ok(message(listed(number)))
+                                        : RpcResult.failed(EtcdError.of(readIndex)));
     }
 
     private List<RaisedAlarm> listed(int number) {
@@ -70,17 +70,17 @@ final class AlarmCalls {
                 .toList();
     }
 
-    private CompletableFuture<Reply<AlarmResponse>> change(Command command) {
+    private CompletableFuture<RpcResult<AlarmResponse>> change(Command command) {
         return replica.execute(command).thenApply(AlarmCalls::reply);
     }
 
-    private static Reply<AlarmResponse> reply(Outcome outcome) {
+    private static RpcResult<AlarmResponse> reply(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Applied(Result.Alarmed(var alarms), _, _) -> Reply.ok(message(alarms));
+            case Outcome.Applied(ApplyResult.Alarmed(var alarms), _, _) -> RpcResult.ok(message(alarms));
             case Outcome.Applied(var other, _, _) ->
                     throw new IllegalStateException("unexpected result of an alarm command: " + other);
-            case Outcome.NotApplied(var reason) -> Reply.failed(EtcdError.of(reason));
-            case Outcome.Unknown(var reason) -> Reply.failed(EtcdError.of(reason));
+            case Outcome.NotApplied(var reason) -> RpcResult.failed(EtcdError.of(reason));
+            case Outcome.Unknown(var reason) -> RpcResult.failed(EtcdError.of(reason));
         };
     }
 
@@ -110,7 +110,7 @@ final class AlarmCalls {
         return response.build();
     }
 
-    private static <A> CompletableFuture<Reply<A>> answer(Reply<A> reply) {
-        return CompletableFuture.completedFuture(reply);
+    private static <A> CompletableFuture<RpcResult<A>> completed(RpcResult<A> rpcResult) {
+        return CompletableFuture.completedFuture(rpcResult);
     }
 }

@@ -14,11 +14,11 @@ import io.etcd.jetcd.api.StatusRequest;
 import io.etcd.jetcd.api.StatusResponse;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.grpc.ApiLevel;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.Reply;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
@@ -26,16 +26,16 @@ import turtlelab.node.state.Rejection;
 /** The unary calls of etcd's Maintenance service. */
 public final class MaintenanceCalls {
     private final Replica replica;
-    private final Headers headers;
+    private final ResponseHeaders headers;
     private final AlarmCalls alarms;
 
     public MaintenanceCalls(Replica replica) {
         this.replica = replica;
-        this.headers = new Headers(replica);
+        this.headers = new ResponseHeaders(replica);
         this.alarms = new AlarmCalls(replica);
     }
 
-    public CompletableFuture<Reply<StatusResponse>> status(StatusRequest request) {
+    public CompletableFuture<RpcResult<StatusResponse>> status(StatusRequest request) {
         var status = replica.status();
         var size = replica.state().size();
         var response =
@@ -48,68 +48,68 @@ public final class MaintenanceCalls {
                         .setRaftIndex(status.commitIndex())
                         .setRaftAppliedIndex(status.appliedIndex())
                         .setRaftTerm(status.term())
-                        .setIsLearner(status.role() == Role.LEARNER);
+                        .setIsLearner(status.role() == RaftRole.LEARNER);
         if (!status.hasLeader()) {
             response.addErrors(EtcdError.NO_LEADER.text());
         }
         replica.state().alarms().forEach(alarm -> response.addErrors(AlarmCalls.text(alarm)));
-        return answer(Reply.ok(response.build()));
+        return completed(RpcResult.ok(response.build()));
     }
 
-    public CompletableFuture<Reply<MoveLeaderResponse>> moveLeader(MoveLeaderRequest request) {
+    public CompletableFuture<RpcResult<MoveLeaderResponse>> moveLeader(MoveLeaderRequest request) {
         var target = new MemberId(request.getTargetID());
         var status = replica.status();
-        if (status.role() != Role.LEADER) {
-            return answer(Reply.failed(EtcdError.NOT_LEADER));
+        if (status.role() != RaftRole.LEADER) {
+            return completed(RpcResult.failed(EtcdError.NOT_LEADER));
         }
         if (!status.membership().isVoter(target)) {
-            return answer(Reply.failed(EtcdError.BAD_TRANSFEREE));
+            return completed(RpcResult.failed(EtcdError.BAD_TRANSFEREE));
         }
         if (target.equals(replica.self())) {
-            return answer(Reply.ok(MoveLeaderResponse.getDefaultInstance()));
+            return completed(RpcResult.ok(MoveLeaderResponse.getDefaultInstance()));
         }
         return replica.transferLeadership(target)
                 .thenApply(
                         refusal ->
-                                refusal.<Reply<MoveLeaderResponse>>map(
-                                                reason -> Reply.failed(EtcdError.of(reason)))
-                                        .orElse(Reply.ok(MoveLeaderResponse.getDefaultInstance())));
+                                refusal.<RpcResult<MoveLeaderResponse>>map(
+                                                reason -> RpcResult.failed(EtcdError.of(reason)))
+                                        .orElse(RpcResult.ok(MoveLeaderResponse.getDefaultInstance())));
     }
 
-    public CompletableFuture<Reply<AlarmResponse>> alarm(AlarmRequest request) {
+    public CompletableFuture<RpcResult<AlarmResponse>> alarm(AlarmRequest request) {
         return alarms.alarm(request);
     }
 
-    public CompletableFuture<Reply<DefragmentResponse>> defragment(DefragmentRequest request) {
-        return replica.upkeep()
+    public CompletableFuture<RpcResult<DefragmentResponse>> defragment(DefragmentRequest request) {
+        return replica.maintenance()
                 .defragment()
-                .thenApply(_ -> Reply.ok(DefragmentResponse.getDefaultInstance()));
+                .thenApply(_ -> RpcResult.ok(DefragmentResponse.getDefaultInstance()));
     }
 
-    public CompletableFuture<Reply<HashResponse>> hash(HashRequest request) {
-        return replica.upkeep()
+    public CompletableFuture<RpcResult<HashResponse>> hash(HashRequest request) {
+        return replica.maintenance()
                 .hash()
                 .thenApply(
                         sum ->
-                                Reply.ok(
+                                RpcResult.ok(
                                         HashResponse.newBuilder()
                                                 .setHeader(headers.now())
                                                 .setHash(sum)
                                                 .build()));
     }
 
-    public CompletableFuture<Reply<HashKVResponse>> hashKv(HashKVRequest request) {
-        var asked = request.getRevision();
-        if (asked > 0 && asked <= replica.state().kv().compactedRevision()) {
-            return answer(Reply.failed(EtcdError.of(Rejection.COMPACTED)));
+    public CompletableFuture<RpcResult<HashKVResponse>> hashKv(HashKVRequest request) {
+        var revision = request.getRevision();
+        if (revision > 0 && revision <= replica.state().kv().compactedRevision()) {
+            return completed(RpcResult.failed(EtcdError.of(Rejection.COMPACTED)));
         }
-        return replica.upkeep()
-                .kvHash(asked)
+        return replica.maintenance()
+                .kvHash(revision)
                 .thenApply(
                         hash ->
                                 switch (hash) {
-                                    case KvHash.Hashed hashed -> Reply.ok(message(hashed));
-                                    case KvHash.Refused(var rejection) -> Reply.refused(rejection);
+                                    case KvHash.Hashed hashed -> RpcResult.ok(message(hashed));
+                                    case KvHash.Refused(var rejection) -> RpcResult.refused(rejection);
                                 });
     }
 
@@ -121,7 +121,7 @@ public final class MaintenanceCalls {
                 .build();
     }
 
-    private static <A> CompletableFuture<Reply<A>> answer(Reply<A> reply) {
-        return CompletableFuture.completedFuture(reply);
+    private static <A> CompletableFuture<RpcResult<A>> completed(RpcResult<A> rpcResult) {
+        return CompletableFuture.completedFuture(rpcResult);
     }
 }

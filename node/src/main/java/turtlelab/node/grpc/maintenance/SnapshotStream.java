@@ -12,47 +12,47 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.stream.Caller;
-import turtlelab.node.grpc.stream.Conversation;
+import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamServer;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.snapshot.SnapshotExport;
-import turtlelab.node.storage.ImageReader;
+import turtlelab.node.storage.StateSnapshotReader;
 
 /**
  * The Snapshot call, which streams this member's state as an etcd database in chunks, followed by their SHA-256. Works without a quorum and on learners. Each stream runs on a virtual thread, {@code snapshot-stream}, at the client's pace. A client that reads nothing for a minute times out, since the snapshot pins disk space.
  */
-public final class SnapshotStream implements Conversation<SnapshotRequest> {
+public final class SnapshotStream implements StreamListener<SnapshotRequest> {
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotStream.class);
-    private static final int PATIENCE_SECONDS = 60;
-    private static final int AT_ONCE = 16;
-    private static final int TURN_SECONDS = 5;
+    private static final int TIMEOUT_SECONDS = 60;
+    private static final int MAX_STREAMS = 16;
+    private static final int PERMIT_WAIT_SECONDS = 5;
 
     private final Replica replica;
-    private final Semaphore turns;
-    private final Caller<SnapshotResponse> caller;
+    private final Semaphore permits;
+    private final ResponseSink<SnapshotResponse> sink;
     private final Semaphore woken = new Semaphore(0);
-    private boolean asked;
-    private volatile boolean over;
+    private boolean started;
+    private volatile boolean closed;
 
-    private SnapshotStream(Replica replica, Semaphore turns, Caller<SnapshotResponse> caller) {
+    private SnapshotStream(Replica replica, Semaphore permits, ResponseSink<SnapshotResponse> sink) {
         this.replica = replica;
-        this.turns = turns;
-        this.caller = caller;
+        this.permits = permits;
+        this.sink = sink;
     }
 
     /**
  * Limits concurrent streams, since each holds some chunks in memory.
  */
     public static StreamServer<SnapshotRequest, SnapshotResponse> server(Replica replica) {
-        var turns = new Semaphore(AT_ONCE, true);
-        return (caller, _) -> new SnapshotStream(replica, turns, caller);
+        var permits = new Semaphore(MAX_STREAMS, true);
+        return (sink, _) -> new SnapshotStream(replica, permits, sink);
     }
 
     @Override
     public void request(SnapshotRequest request) {
-        asked = true;
-        var _ = Thread.ofVirtual().name("snapshot-stream").start(this::runInTurn);
+        started = true;
+        var _ = Thread.ofVirtual().name("snapshot-stream").start(this::runWithPermit);
     }
 
     /**
@@ -60,7 +60,7 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
  */
     @Override
     public void halfClosed() {
-        if (!asked) {
+        if (!started) {
             request(SnapshotRequest.getDefaultInstance());
         }
     }
@@ -72,43 +72,43 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
 
     @Override
     public void closed() {
-        over = true;
+        closed = true;
         woken.release();
     }
 
-    private void runInTurn() {
-        if (!Uninterruptibles.tryAcquireUninterruptibly(turns, TURN_SECONDS, TimeUnit.SECONDS)) {
-            caller.fail(EtcdError.TOO_MANY_REQUESTS);
+    private void runWithPermit() {
+        if (!Uninterruptibles.tryAcquireUninterruptibly(permits, PERMIT_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            sink.fail(EtcdError.TOO_MANY_REQUESTS);
             return;
         }
         try {
             run();
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 
     private void run() {
-        ImageReader image;
+        StateSnapshotReader snapshot;
         try {
-            image = replica.upkeep().image().get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+            snapshot = replica.maintenance().snapshot().get(TIMEOUT_SECONDS, TimeUnit.SECONDS);
         } catch (Exception e) {
             LOG.warn("failed to capture the state for a snapshot", e);
-            caller.fail(EtcdError.TIMED_OUT);
+            sink.fail(EtcdError.TIMED_OUT);
             return;
         }
-        try (image) {
-            SnapshotExport.send(image, this::send);
-            caller.end();
+        try (snapshot) {
+            SnapshotExport.send(snapshot, this::send);
+            sink.end();
         } catch (ClosedChannelException _) {
             LOG.debug("snapshot stream closed before it was complete");
         } catch (IOException | RuntimeException e) {
             LOG.error("a snapshot could not be read", e);
-            caller.fail(EtcdError.INTERNAL);
+            sink.fail(EtcdError.INTERNAL);
         }
     }
 
-    private void send(ByteBuffer piece, long remaining) throws ClosedChannelException {
+    private void send(ByteBuffer chunk, long remaining) throws ClosedChannelException {
         try {
             if (!awaitReady()) {
                 throw new ClosedChannelException();
@@ -117,8 +117,8 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
             Thread.currentThread().interrupt();
             throw new ClosedChannelException();
         }
-        var blob = UnsafeByteOperations.unsafeWrap(piece);
-        caller.send(
+        var blob = UnsafeByteOperations.unsafeWrap(chunk);
+        sink.send(
                 SnapshotResponse.newBuilder().setRemainingBytes(remaining).setBlob(blob).build());
     }
 
@@ -126,13 +126,13 @@ public final class SnapshotStream implements Conversation<SnapshotRequest> {
  * Returns false if the call has ended or timed out.
  */
     private boolean awaitReady() throws InterruptedException {
-        while (!over && !caller.isReady()) {
-            if (!woken.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
-                caller.fail(EtcdError.TIMED_OUT);
+        while (!closed && !sink.isReady()) {
+            if (!woken.tryAcquire(TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                sink.fail(EtcdError.TIMED_OUT);
                 return false;
             }
             woken.drainPermits();
         }
-        return !over;
+        return !closed;
     }
 }

@@ -15,17 +15,17 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.logging.Level;
 import java.util.logging.Logger;
-import turtlelab.node.base.Heap;
+import turtlelab.node.base.HeapLimit;
 import turtlelab.node.front.EventLoops;
 import turtlelab.node.front.NettyHandoff;
-import turtlelab.node.front.Receiver;
-import turtlelab.node.front.room.RequestRoom;
-import turtlelab.node.grpc.PingRules;
+import turtlelab.node.front.ConnectionReceiver;
+import turtlelab.node.front.room.RequestBudget;
+import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.Rpc;
 import turtlelab.node.grpc.V3Api;
-import turtlelab.node.grpc.arrival.Admission;
-import turtlelab.node.grpc.arrival.CountedFlow;
-import turtlelab.node.grpc.auth.Credentials;
+import turtlelab.node.grpc.arrival.AdmissionConfig;
+import turtlelab.node.grpc.arrival.AdmissionFlowController;
+import turtlelab.node.grpc.auth.CredentialsInterceptor;
 import turtlelab.node.grpc.stream.StreamingRpc;
 import turtlelab.node.replica.Replica;
 
@@ -47,37 +47,37 @@ public final class RpcServer implements AutoCloseable {
     /**
  * A connection with more stream resets within {@link #RESETS_SECONDS} is closed.
  */
-    private static final int MOST_RESETS = 10_000;
+    private static final int MAX_RESETS = 10_000;
 
     private static final int RESETS_SECONDS = 30;
-    private static final long MOST_HEAP = 1L << 40;
+    private static final long MAX_HEAP = 1L << 40;
     private static final int STOP_MILLIS = 150;
 
     /**
  * Time to send the final status to thousands of streams; most servers stop at once.
  */
-    private static final int FAREWELL_MILLIS = 400;
+    private static final int DRAIN_MILLIS = 400;
 
     /**
  * Library loggers, silenced so that client errors leave no stack traces in the log. Referenced here because a garbage-collected logger loses its level.
  */
-    private static final List<Logger> LIBRARY =
+    private static final List<Logger> LIBRARY_LOGGERS =
             List.of(Logger.getLogger("io.grpc"), Logger.getLogger("io.netty"));
 
     private final NettyHandoff handoff;
     private final EventLoops loops;
     private final Server server;
     private final OpenStreams streams;
-    private final Traffic traffic;
-    private final RequestRoom requests;
+    private final GrpcTraffic traffic;
+    private final RequestBudget requests;
 
     private RpcServer(
             NettyHandoff handoff,
             EventLoops loops,
             Server server,
             OpenStreams streams,
-            Traffic traffic,
-            RequestRoom requests) {
+            GrpcTraffic traffic,
+            RequestBudget requests) {
         this.requests = requests;
         this.traffic = traffic;
         this.streams = streams;
@@ -90,10 +90,10 @@ public final class RpcServer implements AutoCloseable {
  * Starts serving the API and grpc.health.
  * @param admission the limits applied before a request is read
  */
-    public static RpcServer start(V3Api api, Replica replica, Admission admission, PingRules pings)
+    public static RpcServer start(V3Api api, Replica replica, AdmissionConfig admission, KeepalivePolicy keepalive)
             throws IOException {
-        LIBRARY.forEach(logger -> logger.setLevel(Level.SEVERE));
-        var handoff = new NettyHandoff(channel -> CountedFlow.lead(channel, admission));
+        LIBRARY_LOGGERS.forEach(logger -> logger.setLevel(Level.SEVERE));
+        var handoff = new NettyHandoff(channel -> AdmissionFlowController.install(channel, admission));
         var loops = new EventLoops("grpc");
         var builder =
                 NettyServerBuilder.forAddress(InetSocketAddress.createUnresolved("handoff", 0))
@@ -101,49 +101,49 @@ public final class RpcServer implements AutoCloseable {
                         .bossEventLoopGroup(loops)
                         .workerEventLoopGroup(loops)
                         .directExecutor()
-                        .intercept(new Credentials())
-                        .maxInboundMessageSize(admission.longest())
-                        .maxConcurrentCallsPerConnection(admission.streams())
+                        .intercept(new CredentialsInterceptor())
+                        .maxInboundMessageSize(admission.maxMessageBytes())
+                        .maxConcurrentCallsPerConnection(admission.maxStreams())
                         .maxInboundMetadataSize(METADATA_BYTES)
-                        .flowControlWindow(RequestRoom.SMALL_BYTES)
+                        .flowControlWindow(RequestBudget.SMALL_BYTES)
                         .withChildOption(ChannelOption.ALLOCATOR, admission.buffers())
-                        .maxRstFramesPerWindow(MOST_RESETS, RESETS_SECONDS)
+                        .maxRstFramesPerWindow(MAX_RESETS, RESETS_SECONDS)
                         .handshakeTimeout(10, TimeUnit.SECONDS)
                         .permitKeepAliveWithoutCalls(true)
                         .addService(new HealthStatusManager().getHealthService());
-        if (pings.minTime().isPositive()) {
-            builder.permitKeepAliveTime(pings.minTime().toNanos(), TimeUnit.NANOSECONDS);
+        if (keepalive.minTime().isPositive()) {
+            builder.permitKeepAliveTime(keepalive.minTime().toNanos(), TimeUnit.NANOSECONDS);
         }
-        if (pings.pings()) {
-            builder.keepAliveTime(pings.interval().toNanos(), TimeUnit.NANOSECONDS)
-                    .keepAliveTimeout(pings.timeout().toNanos(), TimeUnit.NANOSECONDS);
+        if (keepalive.pings()) {
+            builder.keepAliveTime(keepalive.interval().toNanos(), TimeUnit.NANOSECONDS)
+                    .keepAliveTimeout(keepalive.timeout().toNanos(), TimeUnit.NANOSECONDS);
         }
-        var streams = new OpenStreams(Math.toIntExact(Heap.part(1, MOST_HEAP) / STREAM_BYTES));
-        var traffic = new Traffic();
+        var streams = new OpenStreams(Math.toIntExact(HeapLimit.part(1, MAX_HEAP) / STREAM_BYTES));
+        var traffic = new GrpcTraffic();
         builder.addStreamTracerFactory(traffic);
         services(api, replica, streams).forEach(builder::addService);
         var server = builder.build().start();
-        return new RpcServer(handoff, loops, server, streams, traffic, admission.room());
+        return new RpcServer(handoff, loops, server, streams, traffic, admission.budget());
     }
 
     /**
  * The receiver for HTTP/2 connections from the multiplexer.
  */
-    public Receiver receiver() {
+    public ConnectionReceiver receiver() {
         return handoff;
     }
 
     /**
  * The counters of bytes received and sent.
  */
-    public Traffic traffic() {
+    public GrpcTraffic traffic() {
         return traffic;
     }
 
     /**
  * The request memory budget, shared with the port's other protocols.
  */
-    public RequestRoom requests() {
+    public RequestBudget requests() {
         return requests;
     }
 
@@ -167,19 +167,19 @@ public final class RpcServer implements AutoCloseable {
 
     private static <Q extends Message, A extends Message> void add(
             ServerServiceDefinition.Builder service, Rpc<Q, A> call, Replica replica) {
-        service.addMethod(Incoming.of(call.method()), new UnaryHandler<>(call, replica));
+        service.addMethod(IncomingMessage.of(call.method()), new UnaryHandler<>(call, replica));
     }
 
     private static <Q extends Message, A> void add(
             ServerServiceDefinition.Builder service, StreamingRpc<Q, A> call, OpenStreams streams) {
-        service.addMethod(Incoming.of(call.method()), new StreamHandler<>(call, streams));
+        service.addMethod(IncomingMessage.of(call.method()), new StreamHandler<>(call, streams));
     }
 
     @Override
     public void close() throws InterruptedException {
         server.shutdown();
         streams.stop();
-        if (!server.awaitTermination(FAREWELL_MILLIS, TimeUnit.MILLISECONDS)) {
+        if (!server.awaitTermination(DRAIN_MILLIS, TimeUnit.MILLISECONDS)) {
             server.shutdownNow();
             server.awaitTermination(STOP_MILLIS, TimeUnit.MILLISECONDS);
         }

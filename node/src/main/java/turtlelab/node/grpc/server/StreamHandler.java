@@ -6,14 +6,14 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.stream.Caller;
-import turtlelab.node.grpc.stream.Conversation;
+import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.StreamListener;
 import turtlelab.node.grpc.stream.StreamingRpc;
 
 /**
  * A gRPC handler for one {@link StreamingRpc}, with no thread of its own: requests arrive on the connection's event loop, and any thread may send responses.
  */
-final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Incoming<Q>, A> {
+final class StreamHandler<Q extends Message, A> implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final StreamingRpc<Q, A> rpc;
     private final OpenStreams open;
 
@@ -27,35 +27,35 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
     }
 
     @Override
-    public ServerCall.Listener<Incoming<Q>> startCall(
-            ServerCall<Incoming<Q>, A> call, Metadata headers) {
-        var conversation = rpc.open(new Client<>(call), headers);
-        open.add(conversation);
+    public ServerCall.Listener<IncomingMessage<Q>> startCall(
+            ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
+        var stream = rpc.open(new GrpcSink<>(call), headers);
+        open.add(stream);
         call.request(1);
-        return new Hearing<>(conversation, () -> open.remove(conversation));
+        return new CallListener<>(stream, () -> open.remove(stream));
     }
 
     /**
  * The sink of a gRPC call. {@link StreamingRpc#open} ensures one calling thread at a time.
  */
-    private static final class Client<A> implements Caller<A> {
+    private static final class GrpcSink<A> implements ResponseSink<A> {
         private final ServerCall<?, A> call;
-        private boolean begun;
+        private boolean headersSent;
 
-        Client(ServerCall<?, A> call) {
+        GrpcSink(ServerCall<?, A> call) {
             this.call = call;
         }
 
         @Override
-        public void send(A answer) {
+        public void send(A response) {
             if (call.isCancelled()) {
                 return;
             }
-            if (!begun) {
-                begun = true;
+            if (!headersSent) {
+                headersSent = true;
                 call.sendHeaders(new Metadata());
             }
-            call.sendMessage(answer);
+            call.sendMessage(response);
         }
 
         @Override
@@ -64,7 +64,7 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
         }
 
         @Override
-        public void ask(int requests) {
+        public void requestMore(int requests) {
             call.request(requests);
         }
 
@@ -85,43 +85,43 @@ final class StreamHandler<Q extends Message, A> implements ServerCallHandler<Inc
         }
     }
 
-    private static final class Hearing<Q extends Message> extends ServerCall.Listener<Incoming<Q>> {
-        private final Conversation<Q> conversation;
-        private final Runnable forget;
+    private static final class CallListener<Q extends Message> extends ServerCall.Listener<IncomingMessage<Q>> {
+        private final StreamListener<Q> stream;
+        private final Runnable unregister;
 
-        Hearing(Conversation<Q> conversation, Runnable forget) {
-            this.conversation = conversation;
-            this.forget = forget;
+        CallListener(StreamListener<Q> stream, Runnable unregister) {
+            this.stream = stream;
+            this.unregister = unregister;
         }
 
         @Override
-        public void onMessage(Incoming<Q> incoming) {
+        public void onMessage(IncomingMessage<Q> incoming) {
             switch (incoming) {
-                case Incoming.Read<Q>(var request) -> conversation.request(request);
-                case Incoming.Unreadable<Q>(var why) -> conversation.unreadable(why);
+                case IncomingMessage.Parsed<Q>(var request) -> stream.request(request);
+                case IncomingMessage.Unreadable<Q>(var why) -> stream.unreadable(why);
             }
         }
 
         @Override
         public void onHalfClose() {
-            conversation.halfClosed();
+            stream.halfClosed();
         }
 
         @Override
         public void onReady() {
-            conversation.ready();
+            stream.ready();
         }
 
         @Override
         public void onComplete() {
-            forget.run();
-            conversation.closed();
+            unregister.run();
+            stream.closed();
         }
 
         @Override
         public void onCancel() {
-            forget.run();
-            conversation.closed();
+            unregister.run();
+            stream.closed();
         }
     }
 }

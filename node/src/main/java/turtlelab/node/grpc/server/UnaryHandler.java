@@ -7,16 +7,16 @@ import io.grpc.ServerCallHandler;
 import io.grpc.Status;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Reply;
+import turtlelab.node.grpc.RpcResult;
 import turtlelab.node.grpc.Rpc;
-import turtlelab.node.grpc.stream.LeaderRequired;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
 import turtlelab.node.replica.Replica;
 
 /**
  * A gRPC handler for one {@link Rpc}, with no thread of its own: the request is handled on the connection's event loop, and the thread that completes the future sends the response.
  */
 final class UnaryHandler<Q extends Message, A extends Message>
-        implements ServerCallHandler<Incoming<Q>, A> {
+        implements ServerCallHandler<IncomingMessage<Q>, A> {
     private final Rpc<Q, A> rpc;
     private final Replica replica;
 
@@ -26,69 +26,69 @@ final class UnaryHandler<Q extends Message, A extends Message>
     }
 
     @Override
-    public ServerCall.Listener<Incoming<Q>> startCall(
-            ServerCall<Incoming<Q>, A> call, Metadata headers) {
-        if ("true".equals(headers.get(LeaderRequired.HEADER)) && !replica.status().hasLeader()) {
+    public ServerCall.Listener<IncomingMessage<Q>> startCall(
+            ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
+        if ("true".equals(headers.get(RequireLeaderFilter.HEADER)) && !replica.status().hasLeader()) {
             call.close(EtcdError.NO_LEADER.status(), new Metadata());
             return new ServerCall.Listener<>() {};
         }
         call.request(2); // One, and one more to notice a client that sends too many.
-        return new Answering(call, headers);
+        return new CallListener(call, headers);
     }
 
-    private void answer(ServerCall<Incoming<Q>, A> call, Reply<A> reply) {
+    private void respond(ServerCall<IncomingMessage<Q>, A> call, RpcResult<A> rpcResult) {
         if (call.isCancelled()) {
             return;
         }
-        switch (reply) {
-            case Reply.Ok<A>(var message, _) -> {
+        switch (rpcResult) {
+            case RpcResult.Ok<A>(var message, _) -> {
                 call.sendHeaders(new Metadata());
                 call.sendMessage(message);
                 call.close(Status.OK, new Metadata());
             }
-            case Reply.Failed<A>(var error) -> call.close(error.status(), new Metadata());
+            case RpcResult.Failed<A>(var error) -> call.close(error.status(), new Metadata());
         }
     }
 
-    private final class Answering extends ServerCall.Listener<Incoming<Q>> {
-        private final ServerCall<Incoming<Q>, A> call;
+    private final class CallListener extends ServerCall.Listener<IncomingMessage<Q>> {
+        private final ServerCall<IncomingMessage<Q>, A> call;
         private final Metadata headers;
         private @Nullable Q request;
         private boolean closed;
-        private final OneAnswer sending = new OneAnswer();
+        private final ReservationHolder reservation = new ReservationHolder();
 
-        Answering(ServerCall<Incoming<Q>, A> call, Metadata headers) {
+        CallListener(ServerCall<IncomingMessage<Q>, A> call, Metadata headers) {
             this.headers = headers;
             this.call = call;
         }
 
         @Override
-        public void onMessage(Incoming<Q> incoming) {
+        public void onMessage(IncomingMessage<Q> incoming) {
             if (request != null) {
-                refuse("Too many requests");
+                reject("Too many requests");
             }
             switch (incoming) {
-                case Incoming.Read<Q>(var message) -> request = message;
-                case Incoming.Unreadable<Q>(var why) -> refuse(why.status());
+                case IncomingMessage.Parsed<Q>(var message) -> request = message;
+                case IncomingMessage.Unreadable<Q>(var why) -> reject(why.status());
             }
         }
 
         @Override
         public void onHalfClose() {
-            var whole = request;
+            var received = request;
             request = null; // Do not retain the message while the call is pending.
-            if (whole == null) {
-                refuse("Half-closed without a request");
+            if (received == null) {
+                reject("Half-closed without a request");
             } else if (!closed) {
-                var _ = rpc.invoke(whole, headers).thenAccept(this::send);
+                var _ = rpc.invoke(received, headers).thenAccept(this::send);
             }
         }
 
-        private void send(Reply<A> reply) {
-            if (reply instanceof Reply.Ok<A>(_, var held)) {
-                sending.holds(held);
+        private void send(RpcResult<A> rpcResult) {
+            if (rpcResult instanceof RpcResult.Ok<A>(_, var held)) {
+                reservation.hold(held);
             }
-            answer(call, reply);
+            respond(call, rpcResult);
         }
 
         /**
@@ -96,19 +96,19 @@ final class UnaryHandler<Q extends Message, A extends Message>
  */
         @Override
         public void onComplete() {
-            sending.isOver();
+            reservation.release();
         }
 
         @Override
         public void onCancel() {
-            sending.isOver();
+            reservation.release();
         }
 
-        private void refuse(String reason) {
-            refuse(Status.INTERNAL.withDescription(reason));
+        private void reject(String reason) {
+            reject(Status.INTERNAL.withDescription(reason));
         }
 
-        private void refuse(Status reason) {
+        private void reject(Status reason) {
             if (!closed) {
                 closed = true;
                 call.close(reason, new Metadata());

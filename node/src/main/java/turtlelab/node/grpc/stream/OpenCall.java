@@ -8,51 +8,51 @@ import turtlelab.node.grpc.CallCounter;
 import turtlelab.node.grpc.EtcdError;
 
 /**
- * An open streaming call, between its transport and its server. It enforces the contracts of {@link Caller} and {@link Conversation}: sends are serialized, nothing is sent after the end, the end is reported and counted once, and an exception fails the call instead of the transport.
+ * An open streaming call, between its transport and its server. It enforces the contracts of {@link ResponseSink} and {@link StreamListener}: sends are serialized, nothing is sent after the end, the end is reported and counted once, and an exception fails the call instead of the transport.
  */
-public final class OpenCall<Q, A> implements Conversation<Q>, Caller<A> {
+public final class OpenCall<Q, A> implements StreamListener<Q>, ResponseSink<A> {
     private static final Logger LOG = LoggerFactory.getLogger(OpenCall.class);
 
     private final String name;
-    private final Caller<A> carrier;
+    private final ResponseSink<A> transport;
     private final CallCounter counter;
-    private Conversation<Q> server = Conversation.over();
+    private StreamListener<Q> server = StreamListener.noop();
     private Status.Code outcome = Status.Code.CANCELLED;
-    private volatile boolean over;
+    private volatile boolean ended;
 
-    OpenCall(String name, Caller<A> carrier, CallCounter counter) {
+    OpenCall(String name, ResponseSink<A> transport, CallCounter counter) {
         this.name = name;
-        this.carrier = carrier;
+        this.transport = transport;
         this.counter = counter;
     }
 
-    void open(StreamServer<Q, A> answering, Metadata headers) {
-        guarded(() -> server = answering.open(this, headers));
+    void open(StreamServer<Q, A> handler, Metadata headers) {
+        guarded(() -> server = handler.open(this, headers));
     }
 
     @Override
     public void request(Q request) {
-        if (!over) {
+        if (!ended) {
             counter.receive();
             guarded(() -> server.request(request));
         }
     }
 
     @Override
-    public void unreadable(EtcdError why) {
-        fail(why);
+    public void unreadable(EtcdError error) {
+        fail(error);
     }
 
     @Override
     public void halfClosed() {
-        if (!over) {
+        if (!ended) {
             guarded(server::halfClosed);
         }
     }
 
     @Override
     public void ready() {
-        if (!over) {
+        if (!ended) {
             guarded(server::ready);
         }
     }
@@ -60,47 +60,47 @@ public final class OpenCall<Q, A> implements Conversation<Q>, Caller<A> {
     @Override
     public void closed() {
         synchronized (this) {
-            over = true;
+            ended = true;
         }
         counter.end(outcome);
         guarded(server::closed);
     }
 
     @Override
-    public synchronized void send(A answer) {
-        if (!over) {
+    public synchronized void send(A response) {
+        if (!ended) {
             counter.send();
-            carrier.send(answer);
+            transport.send(response);
         }
     }
 
     @Override
     public boolean isReady() {
-        return !over && carrier.isReady();
+        return !ended && transport.isReady();
     }
 
     @Override
-    public void ask(int requests) {
-        if (!over) {
-            carrier.ask(requests);
+    public void requestMore(int requests) {
+        if (!ended) {
+            transport.requestMore(requests);
         }
     }
 
     @Override
     public synchronized void end() {
-        if (!over) {
-            over = true;
+        if (!ended) {
+            ended = true;
             outcome = Status.Code.OK;
-            carrier.end();
+            transport.end();
         }
     }
 
     @Override
     public synchronized void fail(EtcdError error) {
-        if (!over) {
-            over = true;
+        if (!ended) {
+            ended = true;
             outcome = error.code();
-            carrier.fail(error);
+            transport.fail(error);
         }
     }
 

@@ -12,5 +12,5 @@ public interface StreamServer<Q, A> {
      *
      * @param headers gRPC's metadata; the JSON gateway's is made of HTTP headers as in etcd
      */
-    Conversation<Q> open(Caller<A> caller, Metadata headers);
+    StreamListener<Q> open(ResponseSink<A> sink, Metadata headers);
 }

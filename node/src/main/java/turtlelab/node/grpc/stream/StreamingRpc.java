@@ -10,13 +10,13 @@ import turtlelab.node.grpc.CallCounter;
  * A streaming call of the v3 API, defined once for gRPC, the gateway and metrics.
  * @param method names, message types, and whether the client may send many requests
  * @param path the JSON gateway's path below {@code /v3}, such as {@code /watch}
- * @param readable converts a response to etcd's message, for the gateway
+ * @param toMessage converts a response to etcd's message, for the gateway
  */
 public record StreamingRpc<Q extends Message, A>(
         MethodDescriptor<Q, A> method,
         String path,
         StreamServer<Q, A> server,
-        Function<A, ? extends Message> readable,
+        Function<A, ? extends Message> toMessage,
         CallCounter counter) {
 
     /**
@@ -40,9 +40,9 @@ public record StreamingRpc<Q extends Message, A>(
     /**
  * Opens and counts a call. Server exceptions become internal errors, and nothing reaches the transport after the end.
  */
-    public OpenCall<Q, A> open(Caller<A> carrier, Metadata headers) {
+    public OpenCall<Q, A> open(ResponseSink<A> transport, Metadata headers) {
         counter.start();
-        var call = new OpenCall<Q, A>(method.getFullMethodName(), carrier, counter);
+        var call = new OpenCall<Q, A>(method.getFullMethodName(), transport, counter);
         call.open(server, headers);
         return call;
     }

@@ -10,106 +10,106 @@ import io.grpc.MethodDescriptor;
 import java.util.List;
 import java.util.function.Function;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.auth.Guard;
-import turtlelab.node.grpc.stream.Caller;
-import turtlelab.node.grpc.stream.Conversation;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.auth.AuthGuard;
+import turtlelab.node.grpc.stream.ResponseSink;
+import turtlelab.node.grpc.stream.StreamListener;
+import turtlelab.node.state.auth.RequiredPermission;
 import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.watch.StreamRequest;
-import turtlelab.node.watch.WatchAnswer;
+import turtlelab.node.watch.WatchStreamRequest;
+import turtlelab.node.watch.WatchStreamResponse;
 import turtlelab.node.watch.WatchClient;
 import turtlelab.node.watch.WatchStream;
-import turtlelab.node.watch.Watches;
+import turtlelab.node.watch.WatchHub;
 
 /** etcd's Watch service: one call is a stream of many watches. */
 public final class WatchCalls {
     /**
  * The number of requests that may be outstanding on a stream.
  */
-    private static final int AHEAD = 16;
+    private static final int REQUEST_WINDOW = 16;
 
     private static final int WATCH_ID_FIELD = 7;
     private static final int FRAGMENT_FIELD = 8;
     private static final Bytes FIRST_KEY = Bytes.wrap(new byte[] {0});
 
-    private final Guard guard;
-    private final Watches watches;
+    private final AuthGuard guard;
+    private final WatchHub watchHub;
     private final WatchWriter writer;
 
     /**
  * Creates the service.
  * @param fragmentBytes the size above which a response is fragmented, if the client allows it
  */
-    public WatchCalls(Guard guard, Watches watches, int fragmentBytes) {
+    public WatchCalls(AuthGuard guard, WatchHub watchHub, int fragmentBytes) {
         this.guard = guard;
-        this.watches = watches;
-        this.writer = new WatchWriter(new Headers(guard.replica()), fragmentBytes);
+        this.watchHub = watchHub;
+        this.writer = new WatchWriter(new ResponseHeaders(guard.replica()), fragmentBytes);
     }
 
     /**
  * etcd's Watch method, with pre-encoded responses.
  */
     public static MethodDescriptor<WatchRequest, WatchReply> method() {
-        var etcds = WatchGrpc.getWatchMethod();
-        return etcds.toBuilder(etcds.getRequestMarshaller(), WatchReply.MARSHALLER).build();
+        var original = WatchGrpc.getWatchMethod();
+        return original.toBuilder(original.getRequestMarshaller(), WatchReply.MARSHALLER).build();
     }
 
     /** A client begins a stream. */
-    public Conversation<WatchRequest> open(Caller<WatchReply> caller, Metadata headers) {
-        caller.ask(AHEAD - 1);
-        return new Talk(watches.open(new Client(caller)), it -> judged(it, headers));
+    public StreamListener<WatchRequest> open(ResponseSink<WatchReply> sink, Metadata headers) {
+        sink.requestMore(REQUEST_WINDOW - 1);
+        return new Listener(watchHub.open(new Client(sink)), it -> authorize(it, headers));
     }
 
     /**
  * Checks permission only on creation, as etcd does: a watch outlives a revoked permission.
  */
-    private StreamRequest judged(StreamRequest.Create wanted, Metadata headers) {
+    private WatchStreamRequest authorize(WatchStreamRequest.Create create, Metadata headers) {
         return guard.replica()
                 .state()
-                .rights()
-                .refusal(guard.asker(headers), Demand.reading(List.of(wanted.range())))
-                .<StreamRequest>map(StreamRequest.Forbidden::new)
-                .orElse(wanted);
+                .authorizer()
+                .rejection(guard.authenticate(headers), RequiredPermission.reading(List.of(create.range())))
+                .<WatchStreamRequest>map(WatchStreamRequest.Forbidden::new)
+                .orElse(create);
     }
 
     private final class Client implements WatchClient {
-        private final Caller<WatchReply> caller;
+        private final ResponseSink<WatchReply> sink;
 
-        Client(Caller<WatchReply> caller) {
-            this.caller = caller;
+        Client(ResponseSink<WatchReply> sink) {
+            this.sink = sink;
         }
 
         @Override
         public boolean isReady() {
-            return caller.isReady();
+            return sink.isReady();
         }
 
         @Override
-        public void send(WatchAnswer answer) {
-            writer.write(answer).forEach(caller::send);
+        public void send(WatchStreamResponse response) {
+            writer.write(response).forEach(sink::send);
         }
 
         @Override
-        public void ask(int requests) {
-            caller.ask(requests);
+        public void requestMore(int requests) {
+            sink.requestMore(requests);
         }
     }
 
     /**
  * The listener of a watch stream. As in etcd, events continue after a half-close.
  */
-    private record Talk(WatchStream stream, Function<StreamRequest.Create, StreamRequest> judge)
-            implements Conversation<WatchRequest> {
+    private record Listener(WatchStream stream, Function<WatchStreamRequest.Create, WatchStreamRequest> authorizer)
+            implements StreamListener<WatchRequest> {
         @Override
         public void request(WatchRequest request) {
             stream.request(
                     switch (request.getRequestUnionCase()) {
-                        case CREATE_REQUEST -> judge.apply(create(request.getCreateRequest()));
+                        case CREATE_REQUEST -> authorizer.apply(create(request.getCreateRequest()));
                         case CANCEL_REQUEST ->
-                                new StreamRequest.Cancel(request.getCancelRequest().getWatchId());
-                        case PROGRESS_REQUEST -> new StreamRequest.Progress();
-                        case REQUESTUNION_NOT_SET -> new StreamRequest.Nothing();
+                                new WatchStreamRequest.Cancel(request.getCancelRequest().getWatchId());
+                        case PROGRESS_REQUEST -> new WatchStreamRequest.Progress();
+                        case REQUESTUNION_NOT_SET -> new WatchStreamRequest.Empty();
                     });
         }
 
@@ -127,13 +127,13 @@ public final class WatchCalls {
         }
     }
 
-    private static StreamRequest.Create create(WatchCreateRequest request) {
+    private static WatchStreamRequest.Create create(WatchCreateRequest request) {
         var filters = request.getFiltersList();
-        return new StreamRequest.Create(
+        return new WatchStreamRequest.Create(
                 range(request.getKey(), request.getRangeEnd()),
                 request.getStartRevision(),
                 number(request, WATCH_ID_FIELD),
-                new StreamRequest.Options(
+                new WatchStreamRequest.Options(
                         !filters.contains(FilterType.NOPUT),
                         !filters.contains(FilterType.NODELETE),
                         request.getPrevKv(),

@@ -26,7 +26,7 @@ public record WatchReply(byte[] shared, long watchId) {
             new MethodDescriptor.Marshaller<>() {
                 @Override
                 public InputStream stream(WatchReply reply) {
-                    return new Written(reply.shared, reply.idField());
+                    return new ConcatStream(reply.shared, reply.idField());
                 }
 
                 @Override
@@ -35,7 +35,7 @@ public record WatchReply(byte[] shared, long watchId) {
                 }
             };
 
-    private static final byte[] NOTHING = {};
+    private static final byte[] EMPTY = {};
 
     static WatchReply of(WatchResponse message) {
         return new WatchReply(message.toByteArray(), 0);
@@ -44,7 +44,7 @@ public record WatchReply(byte[] shared, long watchId) {
     /**
  * Decodes the reply into etcd's message, for the JSON gateway.
  */
-    public WatchResponse readable() {
+    public WatchResponse toMessage() {
         try {
             return WatchResponse.newBuilder().mergeFrom(shared).setWatchId(id()).build();
         } catch (InvalidProtocolBufferException e) {
@@ -58,7 +58,7 @@ public record WatchReply(byte[] shared, long watchId) {
 
     private byte[] idField() {
         if (watchId == 0) {
-            return NOTHING;
+            return EMPTY;
         }
         var number = WatchResponse.WATCH_ID_FIELD_NUMBER;
         var field = new byte[CodedOutputStream.computeInt64Size(number, watchId)];
@@ -87,12 +87,12 @@ public record WatchReply(byte[] shared, long watchId) {
     /**
  * A stream over two concatenated arrays.
  */
-    private static final class Written extends InputStream implements KnownLength, Drainable {
+    private static final class ConcatStream extends InputStream implements KnownLength, Drainable {
         private final byte[] first;
         private final byte[] second;
         private int position;
 
-        Written(byte[] first, byte[] second) {
+        ConcatStream(byte[] first, byte[] second) {
             this.first = first;
             this.second = second;
         }

@@ -9,55 +9,55 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.Headers;
-import turtlelab.node.grpc.ToWire;
+import turtlelab.node.grpc.ResponseHeaders;
+import turtlelab.node.grpc.ResponseMapper;
 import turtlelab.node.state.kv.KvView.Event;
-import turtlelab.node.watch.Batch;
-import turtlelab.node.watch.WatchAnswer;
+import turtlelab.node.watch.EventBatch;
+import turtlelab.node.watch.WatchStreamResponse;
 
 /**
  * An encoder of watch responses as etcd's messages.
  */
 final class WatchWriter {
     /** {@code fragment = true}, which the library's older messages lack. */
-    private static final UnknownFieldSet MORE =
+    private static final UnknownFieldSet FRAGMENT_FLAG =
             UnknownFieldSet.newBuilder()
                     .addField(7, UnknownFieldSet.Field.newBuilder().addVarint(1).build())
                     .build();
 
     private static final int EVENTS = WatchResponse.EVENTS_FIELD_NUMBER;
 
-    private final Headers headers;
+    private final ResponseHeaders headers;
     private final int fragmentBytes;
 
     /**
  * Creates a writer.
  * @param fragmentBytes the size above which a response is fragmented, if the watch allows it
  */
-    WatchWriter(Headers headers, int fragmentBytes) {
+    WatchWriter(ResponseHeaders headers, int fragmentBytes) {
         this.headers = headers;
         this.fragmentBytes = fragmentBytes;
     }
 
     /** One reply, or several where a large one is split. */
-    List<WatchReply> write(WatchAnswer answer) {
-        return switch (answer) {
-            case WatchAnswer.Events(var id, var batch, var fragment) -> events(id, batch, fragment);
-            case WatchAnswer.Created(var id, var revision) ->
+    List<WatchReply> write(WatchStreamResponse response) {
+        return switch (response) {
+            case WatchStreamResponse.Events(var id, var batch, var fragment) -> events(id, batch, fragment);
+            case WatchStreamResponse.Created(var id, var revision) ->
                     one(at(revision).setWatchId(id).setCreated(true));
-            case WatchAnswer.Refused(var reason, var revision) -> refused(text(reason), revision);
-            case WatchAnswer.Forbidden(var why, var revision) ->
+            case WatchStreamResponse.Refused(var reason, var revision) -> refused(text(reason), revision);
+            case WatchStreamResponse.Forbidden(var why, var revision) ->
                     refused(text(EtcdError.of(why)), revision);
-            case WatchAnswer.Progress(var id, var revision) -> one(at(revision).setWatchId(id));
-            case WatchAnswer.Canceled(var id, var revision) ->
+            case WatchStreamResponse.Progress(var id, var revision) -> one(at(revision).setWatchId(id));
+            case WatchStreamResponse.Canceled(var id, var revision) ->
                     one(at(revision).setWatchId(id).setCanceled(true));
-            case WatchAnswer.Compacted(var id, var revision) ->
+            case WatchStreamResponse.Compacted(var id, var revision) ->
                     one(at(0).setWatchId(id).setCanceled(true).setCompactRevision(revision));
         };
     }
 
-    private List<WatchReply> events(long id, Batch batch, boolean fragment) {
-        var whole = batch.wire(this::wire);
+    private List<WatchReply> events(long id, EventBatch batch, boolean fragment) {
+        var whole = batch.wire(this::encode);
         if (fragment && whole.length > fragmentBytes && batch.events().size() > 1) {
             return fragments(id, batch);
         }
@@ -67,7 +67,7 @@ final class WatchWriter {
     /**
  * Measures and then encodes one event at a time: a single revision may fill most of the heap, so it must not also be held as protobuf messages.
  */
-    private byte[] wire(Batch batch) {
+    private byte[] encode(EventBatch batch) {
         var head = at(batch.revision()).build();
         var size = head.getSerializedSize();
         for (var event : batch.events()) {
@@ -88,14 +88,14 @@ final class WatchWriter {
     }
 
     /** Splits between events, never within one; all parts but the last say that more comes. */
-    private List<WatchReply> fragments(long id, Batch batch) {
+    private List<WatchReply> fragments(long id, EventBatch batch) {
         var replies = new ArrayList<WatchReply>();
         var part = at(batch.revision());
         var size = part.build().getSerializedSize();
         for (var event : batch.events()) {
             var message = event(event);
             if (part.getEventsCount() > 0 && size + message.getSerializedSize() > fragmentBytes) {
-                replies.add(new WatchReply(part.setUnknownFields(MORE).build().toByteArray(), id));
+                replies.add(new WatchReply(part.setUnknownFields(FRAGMENT_FLAG).build().toByteArray(), id));
                 part = at(batch.revision());
                 size = part.build().getSerializedSize();
             }
@@ -111,9 +111,9 @@ final class WatchWriter {
         if (event.isDeletion()) {
             message.setType(EventType.DELETE);
         }
-        message.setKv(ToWire.keyValue(event.kv()));
+        message.setKv(ResponseMapper.keyValue(event.kv()));
         if (event.previous() != null) {
-            message.setPrevKv(ToWire.keyValue(event.previous()));
+            message.setPrevKv(ResponseMapper.keyValue(event.previous()));
         }
         return message.build();
     }
@@ -126,7 +126,7 @@ final class WatchWriter {
         return List.of(WatchReply.of(message.build()));
     }
 
-    private static String text(WatchAnswer.Reason reason) {
+    private static String text(WatchStreamResponse.Reason reason) {
         return switch (reason) {
             case DUPLICATE_ID -> "mvcc: duplicate watch ID provided on the WatchStream";
             case EMPTY_RANGE -> "mvcc: watcher range is empty";

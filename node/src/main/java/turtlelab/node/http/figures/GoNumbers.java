@@ -8,15 +8,15 @@ import java.util.stream.Collectors;
  */
 final class GoNumbers {
     private static final String BOUND = "le=\"";
-    private static final int LEAST_PLAIN_EXPONENT = -4;
-    private static final int MOST_PLAIN_EXPONENT = 5;
+    private static final int MIN_PLAIN_EXPONENT = -4;
+    private static final int MAX_PLAIN_EXPONENT = 5;
 
     private GoNumbers() {}
 
     /**
  * Reformats all values and bucket bounds of a page in the Prometheus text format.
  */
-    static String in(String page) {
+    static String reformat(String page) {
         return page.lines()
                 .map(line -> line.startsWith("#") ? line : sample(line))
                 .collect(Collectors.joining("\n", "", "\n"));
@@ -43,7 +43,7 @@ final class GoNumbers {
         }
         var shortest = new BigDecimal(number).stripTrailingZeros();
         int exponent = shortest.precision() - shortest.scale() - 1;
-        if (exponent >= LEAST_PLAIN_EXPONENT && exponent <= MOST_PLAIN_EXPONENT) {
+        if (exponent >= MIN_PLAIN_EXPONENT && exponent <= MAX_PLAIN_EXPONENT) {
             return shortest.toPlainString();
         }
         return shortest.movePointLeft(exponent).stripTrailingZeros().toPlainString()

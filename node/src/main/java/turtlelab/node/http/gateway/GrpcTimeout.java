@@ -12,7 +12,7 @@ final class GrpcTimeout {
     /**
  * A shorter timeout expires before the call starts.
  */
-    static final long LEAST_NANOS = 1_000;
+    static final long MIN_NANOS = 1_000;
 
     static final String HEADER = "grpc-timeout";
 
@@ -20,9 +20,9 @@ final class GrpcTimeout {
 
     /**
  * The timeout in nanoseconds; empty if there is none.
- * @throws BadJson with the error text of etcd's gateway
+ * @throws BadJsonException with the error text of etcd's gateway
  */
-    static OptionalLong nanos(Map<String, String> headers) throws BadJson {
+    static OptionalLong nanos(Map<String, String> headers) throws BadJsonException {
         for (var header : headers.entrySet()) {
             if (header.getKey().equalsIgnoreCase(HEADER)) {
                 return nanos(header.getValue());
@@ -35,13 +35,13 @@ final class GrpcTimeout {
  * As {@link #nanos(Map)}.
  * @param header null if absent
  */
-    static OptionalLong nanos(@Nullable String header) throws BadJson {
+    static OptionalLong nanos(@Nullable String header) throws BadJsonException {
         return header == null || header.isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(read(header));
     }
 
-    private static long read(String text) throws BadJson {
+    private static long read(String text) throws BadJsonException {
         var end = text.length() - 1;
         try {
             return unit(text, end).toNanos(Long.parseLong(text.substring(0, end)));
@@ -50,7 +50,7 @@ final class GrpcTimeout {
         }
     }
 
-    private static TimeUnit unit(String text, int end) throws BadJson {
+    private static TimeUnit unit(String text, int end) throws BadJsonException {
         return switch (text.charAt(end)) {
             case 'H' -> TimeUnit.HOURS;
             case 'M' -> TimeUnit.MINUTES;
@@ -62,7 +62,7 @@ final class GrpcTimeout {
         };
     }
 
-    private static BadJson bad(String text) {
-        return new BadJson("invalid grpc-timeout: " + text);
+    private static BadJsonException bad(String text) {
+        return new BadJsonException("invalid grpc-timeout: " + text);
     }
 }

@@ -12,7 +12,7 @@ final class JsonBytes {
 
     private JsonBytes() {}
 
-    static ByteString read(JsonNode value) throws BadJson {
+    static ByteString read(JsonNode value) throws BadJsonException {
         if (value.isTextual()) {
             return StrictBase64.decode(value.textValue());
         }
@@ -26,7 +26,7 @@ final class JsonBytes {
         return UnsafeByteOperations.unsafeWrap(bytes);
     }
 
-    private static byte one(JsonNode value) throws BadJson {
+    private static byte one(JsonNode value) throws BadJsonException {
         if (value.isNull()) {
             return 0;
         }

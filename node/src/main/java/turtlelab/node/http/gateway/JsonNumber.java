@@ -19,22 +19,22 @@ final class JsonNumber {
      *
      * @param goType {@code int64}, {@code uint64}, {@code int32}, {@code uint32} or {@code uint8}
      */
-    static BigInteger read(JsonNode value, String goType) throws BadJson {
+    static BigInteger read(JsonNode value, String goType) throws BadJsonException {
         return read(value, goType, goType);
     }
 
     /**
  * The same for a named Go type.
- * @param called the type name in error messages
+ * @param typeName the type name in error messages
  */
-    static BigInteger read(JsonNode value, String goType, String called) throws BadJson {
+    static BigInteger read(JsonNode value, String goType, String typeName) throws BadJsonException {
         if (!value.isTextual() && !value.isNumber()) {
-            throw JsonRequest.mismatch(value, called);
+            throw JsonRequest.mismatch(value, typeName);
         }
-        var digits = value.isTextual() ? unquoted(value.textValue(), called) : value.asText();
+        var digits = value.isTextual() ? unquoted(value.textValue(), typeName) : value.asText();
         if (!digits.matches("-?\\d{1,20}") || !fits(new BigInteger(digits), goType)) {
-            throw new BadJson(
-                    "json: cannot unmarshal number " + digits + " into Go value of type " + called);
+            throw new BadJsonException(
+                    "json: cannot unmarshal number " + digits + " into Go value of type " + typeName);
         }
         return new BigInteger(digits);
     }
@@ -49,25 +49,25 @@ final class JsonNumber {
     /**
  * Go parses the quoted text as a JSON value.
  */
-    private static String unquoted(String quoted, String called) throws BadJson {
+    private static String unquoted(String quoted, String typeName) throws BadJsonException {
         var text = quoted.replaceAll("^[ \t\r\n]+|[ \t\r\n]+$", "");
         if (text.isEmpty()) {
-            throw new BadJson("unexpected end of JSON input");
+            throw new BadJsonException("unexpected end of JSON input");
         }
         if (text.equals("null")) {
             return "0";
         }
         if (text.equals("true") || text.equals("false")) {
-            throw JsonRequest.mismatch(BooleanNode.TRUE, called);
+            throw JsonRequest.mismatch(BooleanNode.TRUE, typeName);
         }
         var number = NUMBER.matcher(text);
         if (!number.lookingAt()) {
-            throw new BadJson(
+            throw new BadJsonException(
                     "invalid character '" + text.charAt(0) + "' looking for beginning of value");
         }
         if (number.end() < text.length()) {
             var next = text.charAt(number.end());
-            throw new BadJson("invalid character '" + next + "' after top-level value");
+            throw new BadJsonException("invalid character '" + next + "' after top-level value");
         }
         return text;
     }

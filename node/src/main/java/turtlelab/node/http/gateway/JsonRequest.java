@@ -23,7 +23,7 @@ final class JsonRequest {
     private JsonRequest() {}
 
     /** Reads a body into a message of the method's request type. */
-    static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method) throws BadJson {
+    static <Q extends Message> Q read(byte[] body, MethodDescriptor<Q, ?> method) throws BadJsonException {
         return read(tree(body), method);
     }
 
@@ -31,7 +31,7 @@ final class JsonRequest {
  * Converts parsed JSON to a message of the method's request type.
  */
     @SuppressWarnings("unchecked") // A prototype builds messages of its own type.
-    static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method) throws BadJson {
+    static <Q extends Message> Q read(JsonNode node, MethodDescriptor<Q, ?> method) throws BadJsonException {
         var marshaller = (MethodDescriptor.PrototypeMarshaller<Q>) method.getRequestMarshaller();
         var prototype = marshaller.getMessagePrototype();
         if (prototype == null) {
@@ -44,19 +44,19 @@ final class JsonRequest {
         return (Q) into.build();
     }
 
-    private static JsonNode tree(byte[] body) throws BadJson {
+    private static JsonNode tree(byte[] body) throws BadJsonException {
         try {
             return JSON.readTree(body);
         } catch (JsonEOFException _) {
-            throw new BadJson("unexpected EOF");
+            throw new BadJsonException("unexpected EOF");
         } catch (JsonProcessingException e) {
-            throw new BadJson(e.getOriginalMessage());
+            throw new BadJsonException(e.getOriginalMessage());
         } catch (IOException e) {
-            throw new BadJson(String.valueOf(e.getMessage()));
+            throw new BadJsonException(String.valueOf(e.getMessage()));
         }
     }
 
-    private static void fill(Message.Builder into, JsonNode object) throws BadJson {
+    private static void fill(Message.Builder into, JsonNode object) throws BadJsonException {
         if (!object.isObject()) {
             throw mismatch(object, "map[string]json.RawMessage");
         }
@@ -64,7 +64,7 @@ final class JsonRequest {
             var name = entry.getKey();
             var value = entry.getValue();
             var field = field(into.getDescriptorForType(), name);
-            if (value.isNull() || isOutdone(field, name, object)) {
+            if (value.isNull() || isOverridden(field, name, object)) {
                 continue;
             }
             if (field != null) {
@@ -78,7 +78,7 @@ final class JsonRequest {
     /**
  * Whether the field is also present under its camel case name, which wins.
  */
-    private static boolean isOutdone(
+    private static boolean isOverridden(
             @Nullable FieldDescriptor field, String name, JsonNode object) {
         return field != null
                 && !name.equals(field.getJsonName())
@@ -97,27 +97,27 @@ final class JsonRequest {
     }
 
     private static void set(Message.Builder into, FieldDescriptor field, JsonNode value)
-            throws BadJson {
+            throws BadJsonException {
         if (!field.isRepeated()) {
             into.setField(field, value(into, field, value));
             return;
         }
         if (!value.isArray()) {
             throw field.getJavaType() == JavaType.ENUM && value.isTextual()
-                    ? new BadJson("invalid target \"slice\" for enum " + goName(field))
+                    ? new BadJsonException("invalid target \"slice\" for enum " + goName(field))
                     : mismatch(value, "[]json.RawMessage");
         }
         for (var element : value) {
-            var isNothing = element.isNull();
+            var isNull = element.isNull();
             into.addRepeatedField(
-                    field, isNothing ? nothing(into, field) : value(into, field, element));
+                    field, isNull ? zeroValue(into, field) : value(into, field, element));
         }
     }
 
     /**
  * Go's value for a null array element. For a message, Go's value crashes the process.
  */
-    private static Object nothing(Message.Builder parent, FieldDescriptor field) {
+    private static Object zeroValue(Message.Builder parent, FieldDescriptor field) {
         return switch (field.getJavaType()) {
             case MESSAGE -> parent.newBuilderForField(field).build();
             case ENUM -> field.getEnumType().findValueByNumberCreatingIfUnknown(0);
@@ -126,7 +126,7 @@ final class JsonRequest {
     }
 
     private static Object value(Message.Builder parent, FieldDescriptor field, JsonNode value)
-            throws BadJson {
+            throws BadJsonException {
         return switch (field.getJavaType()) {
             case MESSAGE -> {
                 var nested = parent.newBuilderForField(field);
@@ -154,7 +154,7 @@ final class JsonRequest {
     }
 
     private static EnumValueDescriptor enumValue(FieldDescriptor field, JsonNode value)
-            throws BadJson {
+            throws BadJsonException {
         var type = field.getEnumType();
         if (value.isNumber()) {
             int number = JsonNumber.read(value, "int32", goName(field)).intValue();
@@ -167,11 +167,11 @@ final class JsonRequest {
         if (known != null) {
             return known;
         }
-        var newer = NewerWords.number(type.getFullName(), value.asText());
+        var newer = NewerEnumValues.number(type.getFullName(), value.asText());
         if (newer.isPresent()) {
             return type.findValueByNumberCreatingIfUnknown(newer.getAsInt());
         }
-        throw new BadJson("unknown value " + value + " for enum " + goName(field));
+        throw new BadJsonException("unknown value " + value + " for enum " + goName(field));
     }
 
     private static String goName(FieldDescriptor field) {
@@ -180,7 +180,7 @@ final class JsonRequest {
                 : field.getLiteType().name().toLowerCase(Locale.ROOT);
     }
 
-    static BadJson mismatch(JsonNode value, String goType) {
+    static BadJsonException mismatch(JsonNode value, String goType) {
         var kind =
                 switch (value.getNodeType()) {
                     case ARRAY -> "array";
@@ -189,6 +189,6 @@ final class JsonRequest {
                     case NUMBER -> "number";
                     case STRING, BINARY, MISSING, NULL -> "string";
                 };
-        return new BadJson("json: cannot unmarshal " + kind + " into Go value of type " + goType);
+        return new BadJsonException("json: cannot unmarshal " + kind + " into Go value of type " + goType);
     }
 }

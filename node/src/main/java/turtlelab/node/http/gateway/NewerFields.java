@@ -12,18 +12,18 @@ import turtlelab.node.grpc.auth.HashedPasswordField;
  * The JSON names and numbers of etcd fields that the library's older messages lack.
  */
 final class NewerFields {
-    private static final List<Newer> ALL =
+    private static final List<NewerField> ALL =
             List.of(
-                    new Newer("etcdserverpb.Compare", "lease", "lease", 8),
-                    new Newer("etcdserverpb.MemberListRequest", "linearizable", "linearizable", 1),
-                    new Newer("etcdserverpb.WatchCreateRequest", "watch_id", "watchId", 7),
-                    new Newer("etcdserverpb.WatchCreateRequest", "fragment", "fragment", 8));
+                    new NewerField("etcdserverpb.Compare", "lease", "lease", 8),
+                    new NewerField("etcdserverpb.MemberListRequest", "linearizable", "linearizable", 1),
+                    new NewerField("etcdserverpb.WatchCreateRequest", "watch_id", "watchId", 7),
+                    new NewerField("etcdserverpb.WatchCreateRequest", "fragment", "fragment", 8));
 
     private NewerFields() {}
 
-    private record Newer(String message, String name, String jsonName, int number) {
-        boolean is(Message.Builder into, String asked) {
-            return (name.equals(asked) || jsonName.equals(asked))
+    private record NewerField(String message, String name, String jsonName, int number) {
+        boolean is(Message.Builder into, String candidate) {
+            return (name.equals(candidate) || jsonName.equals(candidate))
                     && into.getDescriptorForType().getFullName().equals(message);
         }
     }
@@ -31,7 +31,7 @@ final class NewerFields {
     /**
  * Sets such a field. Other unknown fields are ignored, as in etcd.
  */
-    static void set(Message.Builder into, String name, JsonNode value) throws BadJson {
+    static void set(Message.Builder into, String name, JsonNode value) throws BadJsonException {
         if (into instanceof AuthUserAddRequest.Builder
                 && name.equals("options")
                 && (value.path("no_password").booleanValue()

@@ -23,12 +23,12 @@ final class RequestStream<Q extends Message> {
     /**
  * A body may last hours and is not charged to the memory budget, so requests must be small.
  */
-    static final int LONGEST_REQUEST = 64 * 1024;
+    static final int MAX_REQUEST_BYTES = 64 * 1024;
 
     private static final JsonMapper JSON = JsonMapper.builder().build();
 
     private final MethodDescriptor<Q, ?> method;
-    private final Bounded body;
+    private final BoundedStream body;
 
     /**
  * Created lazily, since it reads ahead. It parses characters: on bytes it would wait for four.
@@ -37,15 +37,15 @@ final class RequestStream<Q extends Message> {
 
     RequestStream(InputStream body, MethodDescriptor<Q, ?> method) {
         this.method = method;
-        this.body = new Bounded(body);
+        this.body = new BoundedStream(body);
     }
 
     /**
  * Waits for the next request; empty at the end of the body.
- * @throws BadJson with etcd's error text if the request is malformed
+ * @throws BadJsonException with etcd's error text if the request is malformed
  */
-    Optional<Q> next() throws IOException, BadJson {
-        body.allowed = LONGEST_REQUEST;
+    Optional<Q> next() throws IOException, BadJsonException {
+        body.allowed = MAX_REQUEST_BYTES;
         try {
             if (parser == null) {
                 parser = JSON.createParser(new InputStreamReader(body, UTF_8));
@@ -55,39 +55,39 @@ final class RequestStream<Q extends Message> {
             }
             return Optional.of(JsonRequest.read(JSON.<JsonNode>readTree(parser), method));
         } catch (JsonEOFException _) {
-            throw new BadJson("unexpected EOF");
+            throw new BadJsonException("unexpected EOF");
         } catch (JsonProcessingException e) {
-            throw new BadJson(e.getOriginalMessage());
-        } catch (TooLong _) {
-            throw new BadJson("a request of a stream is larger than " + LONGEST_REQUEST);
+            throw new BadJsonException(e.getOriginalMessage());
+        } catch (TooLongException _) {
+            throw new BadJsonException("a request of a stream is larger than " + MAX_REQUEST_BYTES);
         }
     }
 
     /** Waits for the one request of a unary call, which is the whole body. */
-    Q only() throws IOException, BadJson {
-        body.allowed = LONGEST_REQUEST;
+    Q only() throws IOException, BadJsonException {
+        body.allowed = MAX_REQUEST_BYTES;
         try {
             return JsonRequest.read(body.readAllBytes(), method);
-        } catch (TooLong _) {
-            throw new BadJson("a request is larger than " + LONGEST_REQUEST);
+        } catch (TooLongException _) {
+            throw new BadJsonException("a request is larger than " + MAX_REQUEST_BYTES);
         }
     }
 
-    private static final class TooLong extends IOException {
+    private static final class TooLongException extends IOException {
         private static final long serialVersionUID = 1;
     }
 
-    private static final class Bounded extends FilterInputStream {
-        private int allowed = LONGEST_REQUEST;
+    private static final class BoundedStream extends FilterInputStream {
+        private int allowed = MAX_REQUEST_BYTES;
 
-        Bounded(InputStream body) {
+        BoundedStream(InputStream body) {
             super(body);
         }
 
         @Override
         public int read(byte[] into, int offset, int length) throws IOException {
             if (allowed == 0) {
-                throw new TooLong();
+                throw new TooLongException();
             }
             var count = super.read(into, offset, Math.min(length, allowed));
             allowed -= Math.max(count, 0);

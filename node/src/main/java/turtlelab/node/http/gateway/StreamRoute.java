@@ -6,36 +6,36 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.eclipse.jetty.ee10.servlet.HttpOutput;
-import turtlelab.node.front.http.ClientLine;
+import turtlelab.node.front.http.ClientConnection;
 import turtlelab.node.grpc.stream.StreamingRpc;
-import turtlelab.node.http.gateway.socket.Answers;
+import turtlelab.node.http.gateway.socket.JsonResponseWriter;
 
 /**
  * An HTTP/1 route for a call without a time limit. A unary call has one delayed response. A stream writes each response as a JSON line in a chunked body, while requests may still arrive.
  */
 final class StreamRoute<Q extends Message, A> {
-    private final StreamCall<Q, A> call;
+    private final JsonStreamCall<Q, A> call;
 
     StreamRoute(StreamingRpc<Q, A> rpc) {
-        this.call = StreamCall.ofBody(rpc);
+        this.call = JsonStreamCall.ofBody(rpc);
     }
 
     void serve(Context http) throws IOException, InterruptedException {
-        var line = ClientLine.of(http.req());
+        var connection = ClientConnection.of(http.req());
         try {
-            line.stayOpen();
-            call.serve(http.req().getInputStream(), http.headerMap(), new Chunks(http, line));
+            connection.disableIdleTimeout();
+            call.serve(http.req().getInputStream(), http.headerMap(), new ChunkWriter(http, connection));
         } finally {
-            line.restore();
+            connection.restoreIdleTimeout();
         }
     }
 
     /**
  * A writer that sends responses as chunks of one body.
  */
-    private record Chunks(Context http, ClientLine line) implements Answers {
+    private record ChunkWriter(Context http, ClientConnection connection) implements JsonResponseWriter {
 
-        Chunks {
+        ChunkWriter {
             http.contentType("application/json");
         }
 
@@ -63,8 +63,8 @@ final class StreamRoute<Q extends Message, A> {
         }
 
         @Override
-        public boolean isGone(boolean isRead) {
-            return isRead && line.isGone();
+        public boolean isDisconnected(boolean isReaderDone) {
+            return isReaderDone && connection.isDisconnected();
         }
     }
 }

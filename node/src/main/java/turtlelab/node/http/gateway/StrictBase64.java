@@ -12,7 +12,7 @@ final class StrictBase64 {
 
     private StrictBase64() {}
 
-    static ByteString decode(String text) throws BadJson {
+    static ByteString decode(String text) throws BadJsonException {
         var clean =
                 text.indexOf('\n') < 0 && text.indexOf('\r') < 0
                         ? text
@@ -24,7 +24,7 @@ final class StrictBase64 {
         } catch (IllegalArgumentException _) {
             // The position is reported below.
         }
-        throw new BadJson("illegal base64 data at input byte " + firstBad(clean));
+        throw new BadJsonException("illegal base64 data at input byte " + firstBad(clean));
     }
 
     /**
@@ -33,7 +33,7 @@ final class StrictBase64 {
     private static int firstBad(String text) {
         for (int i = 0; i < text.length(); i++) {
             if (text.charAt(i) == '=') {
-                return behindPadding(text, i);
+                return afterPadding(text, i);
             }
             if (!isInAlphabet(text.charAt(i))) {
                 return i;
@@ -45,7 +45,7 @@ final class StrictBase64 {
     /**
  * Padding must complete a group, and nothing may follow it.
  */
-    private static int behindPadding(String text, int start) {
+    private static int afterPadding(String text, int start) {
         int missing = GROUP - start % GROUP;
         if (missing > 2) {
             return start;

@@ -4,24 +4,24 @@ import io.javalin.config.RoutesConfig;
 import io.javalin.http.Context;
 import java.io.IOException;
 import java.util.Optional;
-import turtlelab.node.auth.V2Guard;
+import turtlelab.node.auth.V2Authorizer;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.http.GoText;
-import turtlelab.node.http.v2.wire.Callers;
+import turtlelab.node.http.GoHttpErrors;
+import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.GoEscapes;
 import turtlelab.node.http.v2.wire.MediaType;
 import turtlelab.node.http.v2.wire.RaftFailures;
-import turtlelab.node.http.v2.wire.Replies;
-import turtlelab.node.http.v2.wire.Resource;
-import turtlelab.node.http.v2.wire.Waiting;
-import turtlelab.node.member.Members;
-import turtlelab.node.member.Members.Answer;
+import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.http.v2.wire.HttpResource;
+import turtlelab.node.http.v2.wire.ReplicaFutures;
+import turtlelab.node.member.MemberService;
+import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Outcome.Change;
 import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.auth.Asker;
-import turtlelab.node.state.auth.Demand;
+import turtlelab.node.state.auth.AuthInfo;
+import turtlelab.node.state.auth.RequiredPermission;
 
 /**
  * The {@code /v2/members} routes, which list and change the membership.
@@ -33,39 +33,39 @@ final class MembersRoutes {
     private static final int MAX_BODY = 1 << 20;
     private static final String NOT_ENOUGH_STARTED =
             "etcdserver: re-configuration failed due to not enough started members";
-    private static final Answer TIMED_OUT = new Answer.Failed(new Change.Unknown(Reason.TIMED_OUT));
+    private static final Response TIMED_OUT = new Response.Failed(new Change.Unknown(Reason.TIMED_OUT));
 
     private final Replica replica;
-    private final Members members;
-    private final V2Guard guard;
+    private final MemberService members;
+    private final V2Authorizer guard;
 
-    MembersRoutes(Replica replica, Members members, V2Guard guard) {
+    MembersRoutes(Replica replica, MemberService members, V2Authorizer guard) {
         this.replica = replica;
         this.members = members;
         this.guard = guard;
     }
 
     void register(RoutesConfig routes) {
-        Resource.of(PREFIX, "GET", "POST", "DELETE", "PUT").registerTree(routes, this::handle);
+        HttpResource.of(PREFIX, "GET", "POST", "DELETE", "PUT").registerTree(routes, this::handle);
     }
 
     private void handle(Context ctx) throws IOException, InterruptedException {
         var method = ctx.req().getMethod();
-        if (!method.equals("GET") && !guard.isRoot(Callers.of(ctx))) {
-            Replies.unauthorized(ctx);
+        if (!method.equals("GET") && !guard.isRoot(V2Callers.of(ctx))) {
+            V2Replies.unauthorized(ctx);
             return;
         }
-        ctx.header(Replies.CLUSTER_ID, replica.clusterId().hex());
-        if (!method.equals("GET") && !isOpenToAll(ctx)) {
+        ctx.header(V2Replies.CLUSTER_ID, replica.clusterId().hex());
+        if (!method.equals("GET") && !allowsAnonymous(ctx)) {
             return;
         }
         switch (method) {
             case "GET" -> read(ctx);
             case "POST" -> add(ctx);
             default -> {
-                var name = below(ctx);
+                var name = subPath(ctx);
                 if (name.isEmpty()) {
-                    GoText.error(ctx, 405, "Method Not Allowed");
+                    GoHttpErrors.error(ctx, 405, "Method Not Allowed");
                 } else if (method.equals("PUT")) {
                     update(ctx, name);
                 } else {
@@ -78,14 +78,14 @@ final class MembersRoutes {
     /**
  * Whether v3 auth allows anonymous changes, since v2 requests have no v3 user. Sends the error if not.
  */
-    private boolean isOpenToAll(Context ctx) {
-        if (!replica.hasCaughtUp() && !replica.readPoint().join().confirmed()) {
+    private boolean allowsAnonymous(Context ctx) {
+        if (!replica.hasCaughtUp() && !replica.readIndex().join().confirmed()) {
             refuse(ctx, TIMED_OUT, "");
             return false;
         }
-        var refusal = replica.state().rights().refusal(Asker.NOBODY, Demand.Rank.ROOT);
+        var refusal = replica.state().authorizer().rejection(AuthInfo.ANONYMOUS, RequiredPermission.Level.ROOT);
         if (refusal.isPresent()) {
-            Replies.message(
+            V2Replies.message(
                     ctx, 500, "etcdserver: user name is empty: change members by v3, as root");
         }
         return refusal.isEmpty();
@@ -93,33 +93,33 @@ final class MembersRoutes {
 
     private void read(Context ctx) {
         if (members.list().find(replica.self()).isEmpty()) {
-            Replies.message(ctx, 503, NOT_JOINED);
+            V2Replies.message(ctx, 503, NOT_JOINED);
             return;
         }
-        switch (below(ctx)) {
-            case "" -> Replies.json(ctx, 200, MemberJson.of(members.list()) + "\n");
+        switch (subPath(ctx)) {
+            case "" -> V2Replies.json(ctx, 200, MemberJson.of(members.list()) + "\n");
             case "leader" -> {
                 var leader = members.leader();
                 if (leader.isPresent()) {
-                    Replies.json(ctx, 200, MemberJson.of(leader.get()) + "\n");
+                    V2Replies.json(ctx, 200, MemberJson.of(leader.get()) + "\n");
                 } else {
-                    Replies.message(ctx, 503, "During election");
+                    V2Replies.message(ctx, 503, "During election");
                 }
             }
-            default -> Replies.message(ctx, 404, "Not found");
+            default -> V2Replies.message(ctx, 404, "Not found");
         }
     }
 
     private void add(Context ctx) throws IOException, InterruptedException {
         if (isJson(ctx)) {
             switch (body(ctx)) {
-                case PeerUrlsBody.Malformed(var why) -> Replies.message(ctx, 400, why);
+                case PeerUrlsBody.Malformed(var why) -> V2Replies.message(ctx, 400, why);
                 case PeerUrlsBody.Urls(var urls) -> {
-                    var answer = Waiting.awaitOr(members.add(urls, false), () -> TIMED_OUT);
-                    if (answer instanceof Answer.Changed(var member, _)) {
-                        Replies.json(ctx, 201, MemberJson.of(member) + "\n");
+                    var result = ReplicaFutures.awaitOr(members.add(urls, false), () -> TIMED_OUT);
+                    if (result instanceof Response.Changed(var member, _)) {
+                        V2Replies.json(ctx, 201, MemberJson.of(member) + "\n");
                     } else {
-                        refuse(ctx, answer, "");
+                        refuse(ctx, result, "");
                     }
                 }
             }
@@ -127,45 +127,45 @@ final class MembersRoutes {
     }
 
     private void update(Context ctx, String name) throws IOException, InterruptedException {
-        var id = identity(name);
+        var id = parseId(name);
         if (id.isEmpty()) {
             noSuchMember(ctx, name);
         } else if (isJson(ctx)) {
             switch (body(ctx)) {
-                case PeerUrlsBody.Malformed(var why) -> Replies.message(ctx, 400, why);
+                case PeerUrlsBody.Malformed(var why) -> V2Replies.message(ctx, 400, why);
                 case PeerUrlsBody.Urls(var urls) ->
-                        done(
+                        respond(
                                 ctx,
-                                Waiting.awaitOr(members.update(id.get(), urls), () -> TIMED_OUT),
+                                ReplicaFutures.awaitOr(members.update(id.get(), urls), () -> TIMED_OUT),
                                 id.get().hex());
             }
         }
     }
 
     private void remove(Context ctx, String name) throws InterruptedException {
-        var id = identity(name);
+        var id = parseId(name);
         if (id.isEmpty()) {
             noSuchMember(ctx, name);
         } else {
-            done(ctx, Waiting.awaitOr(members.remove(id.get()), () -> TIMED_OUT), id.get().hex());
+            respond(ctx, ReplicaFutures.awaitOr(members.remove(id.get()), () -> TIMED_OUT), id.get().hex());
         }
     }
 
-    private static void done(Context ctx, Answer answer, String name) {
-        if (answer instanceof Answer.Changed) {
+    private static void respond(Context ctx, Response result, String name) {
+        if (result instanceof Response.Changed) {
             ctx.status(204);
         } else {
-            refuse(ctx, answer, name);
+            refuse(ctx, result, name);
         }
     }
 
-    private static void refuse(Context ctx, Answer answer, String name) {
-        switch (answer) {
-            case Answer.Changed _ -> throw new IllegalArgumentException("not a refusal");
-            case Answer.RemovedForEver _ ->
-                    Replies.message(ctx, 410, "Member permanently removed: " + name);
-            case Answer.Failed(var outcome) -> Replies.message(ctx, 500, text(outcome));
-            case Answer.Refused(var rejection, var detail) -> refuse(ctx, rejection, detail, name);
+    private static void refuse(Context ctx, Response result, String name) {
+        switch (result) {
+            case Response.Changed _ -> throw new IllegalArgumentException("not a refusal");
+            case Response.AlreadyRemoved _ ->
+                    V2Replies.message(ctx, 410, "Member permanently removed: " + name);
+            case Response.Failed(var outcome) -> V2Replies.message(ctx, 500, text(outcome));
+            case Response.Refused(var rejection, var detail) -> refuse(ctx, rejection, detail, name);
         }
     }
 
@@ -175,28 +175,28 @@ final class MembersRoutes {
     private static void refuse(Context ctx, Rejection rejection, String detail, String name) {
         switch (rejection) {
             case MEMBER_NOT_FOUND -> noSuchMember(ctx, name);
-            case MEMBER_EXISTS -> Replies.message(ctx, 409, "membership: ID exists");
-            case PEER_URL_EXISTS -> Replies.message(ctx, 409, "membership: peerURL exists");
-            case BAD_MEMBER_URLS -> Replies.message(ctx, 400, detail);
-            case NOT_ENOUGH_STARTED_MEMBERS -> Replies.message(ctx, 500, NOT_ENOUGH_STARTED);
-            case UNHEALTHY_CLUSTER -> Replies.message(ctx, 500, "etcdserver: unhealthy cluster");
-            case NOT_LEADER -> Replies.message(ctx, 500, "etcdserver: not leader");
+            case MEMBER_EXISTS -> V2Replies.message(ctx, 409, "membership: ID exists");
+            case PEER_URL_EXISTS -> V2Replies.message(ctx, 409, "membership: peerURL exists");
+            case BAD_MEMBER_URLS -> V2Replies.message(ctx, 400, detail);
+            case NOT_ENOUGH_STARTED_MEMBERS -> V2Replies.message(ctx, 500, NOT_ENOUGH_STARTED);
+            case UNHEALTHY_CLUSTER -> V2Replies.message(ctx, 500, "etcdserver: unhealthy cluster");
+            case NOT_LEADER -> V2Replies.message(ctx, 500, "etcdserver: not leader");
             default ->
-                    Replies.message(ctx, 500, rejection + (detail.isEmpty() ? "" : ": " + detail));
+                    V2Replies.message(ctx, 500, rejection + (detail.isEmpty() ? "" : ": " + detail));
         }
     }
 
     private static String text(Change outcome) {
         return switch (outcome) {
             case Change.Changed _ -> "done";
-            case Change.DidNotFit(var refusal) -> "membership: " + refusal;
+            case Change.Rejected(var refusal) -> "membership: " + refusal;
             case Change.NotApplied(var reason) -> RaftFailures.text(reason);
             case Change.Unknown(var reason) -> RaftFailures.text(reason);
         };
     }
 
     private static void noSuchMember(Context ctx, String name) {
-        Replies.message(ctx, 404, "No such member: " + name);
+        V2Replies.message(ctx, 404, "No such member: " + name);
     }
 
     private static boolean isJson(Context ctx) {
@@ -205,7 +205,7 @@ final class MembersRoutes {
         if (MediaType.parse(essence).essence().equals("application/json")) {
             return true;
         }
-        Replies.message(ctx, 415, "Bad Content-Type " + essence + ", accept application/json");
+        V2Replies.message(ctx, 415, "Bad Content-Type " + essence + ", accept application/json");
         return false;
     }
 
@@ -216,12 +216,12 @@ final class MembersRoutes {
     /**
  * The path after the prefix; empty for the list itself.
  */
-    private static String below(Context ctx) {
+    private static String subPath(Context ctx) {
         var path = GoEscapes.decodePath(ctx.req().getRequestURI());
         return path.length() <= PREFIX.length() ? "" : path.substring(PREFIX.length() + 1);
     }
 
-    private static Optional<MemberId> identity(String name) {
+    private static Optional<MemberId> parseId(String name) {
         try {
             return Optional.of(MemberId.ofHex(name));
         } catch (NumberFormatException e) {

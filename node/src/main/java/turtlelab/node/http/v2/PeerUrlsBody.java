@@ -38,18 +38,18 @@ sealed interface PeerUrlsBody {
             return new Malformed("unexpected end of JSON input");
         }
         if (!root.isObject()) {
-            return wrong(
+            return mismatch(
                     root, "value of type struct { PeerURLs []string \"json:\\\"peerURLs\\\"\" }");
         }
         var urls = new ArrayList<String>();
         for (var field : root.properties()) {
             if (field.getKey().toLowerCase(Locale.ROOT).equals("peerurls")) {
                 if (!field.getValue().isArray()) {
-                    return wrong(field.getValue(), "struct field .peerURLs of type []string");
+                    return mismatch(field.getValue(), "struct field .peerURLs of type []string");
                 }
                 for (var url : field.getValue()) {
                     if (!url.isTextual()) {
-                        return wrong(url, "struct field .peerURLs of type string");
+                        return mismatch(url, "struct field .peerURLs of type string");
                     }
                     urls.add(url.asText());
                 }
@@ -58,7 +58,7 @@ sealed interface PeerUrlsBody {
         return new Urls(urls);
     }
 
-    private static Malformed wrong(JsonNode node, String wanted) {
+    private static Malformed mismatch(JsonNode node, String wanted) {
         var kind =
                 switch (node.getNodeType()) {
                     case ARRAY -> "array";

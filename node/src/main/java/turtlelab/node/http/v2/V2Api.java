@@ -2,38 +2,38 @@ package turtlelab.node.http.v2;
 
 import io.javalin.config.RoutesConfig;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
-import turtlelab.node.auth.Passwords;
-import turtlelab.node.auth.V2Guard;
-import turtlelab.node.base.Time;
+import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.auth.V2Authorizer;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.StateMachine.RoleChange;
-import turtlelab.node.http.Addition;
-import turtlelab.node.http.figures.Page;
+import turtlelab.node.http.RouteModule;
+import turtlelab.node.http.figures.MetricsEndpoint;
 import turtlelab.node.http.v2.auth.AuthRoutes;
 import turtlelab.node.http.v2.keys.KeysRoutes;
 import turtlelab.node.http.v2.keys.KeysService;
 import turtlelab.node.http.v2.keys.ReadCounts;
 import turtlelab.node.http.v2.keys.RequestCounts;
 import turtlelab.node.http.v2.stats.StatsRoutes;
-import turtlelab.node.http.v2.stats.StoreMetrics;
-import turtlelab.node.http.v2.watch.Watches;
-import turtlelab.node.member.Members;
+import turtlelab.node.http.v2.stats.V2StoreMetrics;
+import turtlelab.node.http.v2.watch.V2WatchService;
+import turtlelab.node.member.MemberService;
 import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.replica.Replica;
 
 /**
  * The route module of the v2 API. Its handlers block, so run them on virtual threads.
  */
-public final class V2Api implements Addition, AutoCloseable {
-    private final NeverLed neverLed;
-    private final SoundKeys sound;
-    private final Watches watches;
+public final class V2Api implements RouteModule, AutoCloseable {
+    private final NoLeaderFilter noLeader;
+    private final V2CorruptionFilter corruption;
+    private final V2WatchService watchService;
     private final AuthRoutes auth;
     private final KeysRoutes keys;
 
     private final MembersRoutes members;
     private final MachinesRoutes machines;
     private final StatsRoutes stats;
-    private final DiscoveryRoutes discovery;
+    private final DiscoveryTokenRoute discovery;
 
     private final Replica replica;
     private final ReadCounts reads = new ReadCounts();
@@ -42,43 +42,43 @@ public final class V2Api implements Addition, AutoCloseable {
     /**
  * The dependencies other than the replica.
  */
-    public record Surroundings(Time time, Passwords passwords, AppendTraffic traffic) {}
+    public record Dependencies(TimeSource time, PasswordHasher passwordHasher, AppendTraffic traffic) {}
 
-    public V2Api(Replica replica, Members members, Surroundings around) {
-        var time = around.time();
+    public V2Api(Replica replica, MemberService members, Dependencies dependencies) {
+        var time = dependencies.time();
         this.replica = replica;
-        this.watches = new Watches(replica, time);
-        var guard = new V2Guard(() -> replica.state().v2Auth(), around.passwords());
-        this.auth = new AuthRoutes(replica, guard, around.passwords());
-        this.neverLed = new NeverLed(replica);
-        this.sound = new SoundKeys(replica);
+        this.watchService = new V2WatchService(replica, time);
+        var guard = new V2Authorizer(() -> replica.state().v2Auth(), dependencies.passwordHasher());
+        this.auth = new AuthRoutes(replica, guard, dependencies.passwordHasher());
+        this.noLeader = new NoLeaderFilter(replica);
+        this.corruption = new V2CorruptionFilter(replica);
         var service = new KeysService(replica, time, guard, reads);
         this.requests = service.requests();
-        this.keys = new KeysRoutes(replica, time, service, watches);
+        this.keys = new KeysRoutes(replica, time, service, watchService);
         this.members = new MembersRoutes(replica, members, guard);
         this.machines = new MachinesRoutes(replica.self(), members);
-        this.discovery = new DiscoveryRoutes(replica, RandomTokens.secure());
+        this.discovery = new DiscoveryTokenRoute(replica, RandomTokens.secure());
         this.stats =
                 new StatsRoutes(
                         replica,
                         time,
-                        around.traffic(),
-                        new StatsRoutes.Counts(reads, watches.hub()));
+                        dependencies.traffic(),
+                        new StatsRoutes.Counts(reads, watchService.hub()));
     }
 
     /**
  * Registers the store metrics. Call once.
  */
     public void registerMetrics(PrometheusRegistry registry) {
-        StoreMetrics.register(registry, replica, reads, watches.hub());
-        requests.addTo(new Page(registry));
+        V2StoreMetrics.register(registry, replica, reads, watchService.hub());
+        requests.addTo(new MetricsEndpoint(registry));
     }
 
     /** Adds everything below {@code /v2/} to a server. */
     @Override
     public void register(RoutesConfig routes) {
-        routes.before("/v2/*", neverLed);
-        routes.before("/v2/keys*", sound);
+        routes.before("/v2/*", noLeader);
+        routes.before("/v2/keys*", corruption);
         keys.register(routes);
         auth.register(routes);
         members.register(routes);
@@ -91,7 +91,7 @@ public final class V2Api implements Addition, AutoCloseable {
  * Records a leader change for the statistics. Never blocks.
  */
     public void roleChanged(RoleChange change) {
-        stats.leads(change.leader());
+        stats.leaderChanged(change.leader());
     }
 
     /**
@@ -99,6 +99,6 @@ public final class V2Api implements Addition, AutoCloseable {
  */
     @Override
     public void close() {
-        watches.close();
+        watchService.close();
     }
 }

@@ -27,12 +27,12 @@ final class HashJson {
     static Optional<Hashed> read(String text) {
         try {
             var object = JSON.readTree(text);
-            var whole =
+            var complete =
                     object != null
                             && object.path("hash").canConvertToLong()
                             && object.path("hash_revision").canConvertToLong()
                             && object.path("compact_revision").canConvertToLong();
-            return whole
+            return complete
                     ? Optional.of(
                             new Hashed(
                                     (int) object.path("hash").asLong(),

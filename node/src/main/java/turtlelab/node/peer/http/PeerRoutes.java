@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.lease.Lessor;
-import turtlelab.node.member.Members;
-import turtlelab.node.member.Members.Answer;
+import turtlelab.node.member.MemberService;
+import turtlelab.node.member.MemberService.Response;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.KvHash;
 
@@ -23,15 +23,15 @@ public final class PeerRoutes {
     public static final String KEEPALIVES = "/leases";
 
     private static final String SERVER = "3.4.23";
-    private static final List<HandlerType> WRITING =
+    private static final List<HandlerType> WRITE_METHODS =
             List.of(HandlerType.POST, HandlerType.PUT, HandlerType.PATCH, HandlerType.DELETE);
 
     private final Replica replica;
-    private final Members members;
+    private final MemberService members;
     private final Lessor lessor;
-    private final Time time;
+    private final TimeSource time;
 
-    public PeerRoutes(Replica replica, Members members, Lessor lessor, Time time) {
+    public PeerRoutes(Replica replica, MemberService members, Lessor lessor, TimeSource time) {
         this.replica = replica;
         this.members = members;
         this.lessor = lessor;
@@ -44,14 +44,14 @@ public final class PeerRoutes {
         routes.get("/members", this::list);
         routes.post("/members/promote/{id}", this::promote);
         routes.get("/members/hashkv", this::hash);
-        routes.get(SumsText.PATH, it -> tell(it, sums(Objects.toString(it.queryString(), ""))));
-        routes.post(KEEPALIVES, it -> tell(it, keepAlive(it.body())));
-        routes.post("/leases/internal", it -> tell(it, timeToLive(it.body())));
+        routes.get(StateHashCodec.PATH, it -> respond(it, hashes(Objects.toString(it.queryString(), ""))));
+        routes.post(KEEPALIVES, it -> respond(it, keepAlive(it.body())));
+        routes.post("/leases/internal", it -> respond(it, timeToLive(it.body())));
         routes.get("/version", this::version);
         routes.get("/health", this::health);
         routes.get("/raft/probing", this::probing);
         for (var path : List.of("/members", "/version", "/health")) {
-            WRITING.forEach(method -> routes.addHttpHandler(method, path, PeerRoutes::notAllowed));
+            WRITE_METHODS.forEach(method -> routes.addHttpHandler(method, path, PeerRoutes::notAllowed));
         }
         routes.error(404, request -> request.result("404 page not found\n"));
     }
@@ -64,24 +64,24 @@ public final class PeerRoutes {
  * The member list that joining members request, as JSON. It is sent with {@link #CLUSTER_ID}.
  */
     private String listing() {
-        return MembersJson.write(members.list().list()) + "\n";
+        return PeerMembersJson.write(members.list().list()) + "\n";
     }
 
     private void hash(Context request) {
-        var asked = request.queryParam("revision");
-        if (asked == null || !asked.matches("\\d{1,18}")) {
+        var revision = request.queryParam("revision");
+        if (revision == null || !revision.matches("\\d{1,18}")) {
             request.status(400).result("a revision is needed\n");
             return;
         }
         request.future(
                 () ->
-                        replica.upkeep()
-                                .kvHash(Long.parseLong(asked))
-                                .thenAccept(answer -> tell(request, answer)));
+                        replica.maintenance()
+                                .kvHash(Long.parseLong(revision))
+                                .thenAccept(response -> respond(request, response)));
     }
 
-    private static void tell(Context request, KvHash answer) {
-        switch (answer) {
+    private static void respond(Context request, KvHash response) {
+        switch (response) {
             case KvHash.Hashed hash ->
                     request.contentType("application/json").result(HashJson.write(hash) + "\n");
             case KvHash.Refused(var rejection) -> request.status(400).result(rejection + "\n");
@@ -91,16 +91,16 @@ public final class PeerRoutes {
     /**
  * Completes within seconds and never fails; unavailable hashes give an error response.
  */
-    private CompletableFuture<TextAnswer> sums(String query) {
-        var question = SumsText.question(query);
-        if (question.isEmpty()) {
-            return TextAnswer.NO_QUESTION.atOnce();
+    private CompletableFuture<PeerTextResponse> hashes(String query) {
+        var parsed = StateHashCodec.request(query);
+        if (parsed.isEmpty()) {
+            return PeerTextResponse.BAD_HASH_REQUEST.asFuture();
         }
-        return replica.upkeep()
-                .sums(question.get())
+        return replica.maintenance()
+                .stateHashes(parsed.get())
                 .exceptionally(_ -> Optional.empty())
-                .thenApply(sums -> sums.map(it -> SumsText.write(replica.self(), it) + "\n"))
-                .thenApply(text -> TextAnswer.of(text, TextAnswer.NOT_AT_ENTRY));
+                .thenApply(hashes -> hashes.map(it -> StateHashCodec.write(replica.self(), it) + "\n"))
+                .thenApply(text -> PeerTextResponse.of(text, PeerTextResponse.NO_CHECKPOINT));
     }
 
     private void version(Context request) {
@@ -129,44 +129,44 @@ public final class PeerRoutes {
             return;
         }
         request.header(CLUSTER_ID, clusterId());
-        request.future(() -> members.promote(id).thenAccept(answer -> tell(request, answer)));
+        request.future(() -> members.promote(id).thenAccept(response -> respond(request, response)));
     }
 
     /** Renews the leases that a follower names. Does not block. */
-    private CompletableFuture<TextAnswer> keepAlive(String body) {
-        var ids = LeaseText.readIds(body);
+    private CompletableFuture<PeerTextResponse> keepAlive(String body) {
+        var ids = LeaseTextCodec.readIds(body);
         if (ids.isEmpty()) {
-            return TextAnswer.UNREADABLE.atOnce();
+            return PeerTextResponse.UNREADABLE.asFuture();
         }
         return lessor.keepAliveAsLeader(ids.get())
-                .thenApply(answers -> answers.map(LeaseText::answers))
-                .thenApply(text -> TextAnswer.of(text, TextAnswer.NOT_LEADER));
+                .thenApply(results -> results.map(LeaseTextCodec::results))
+                .thenApply(text -> PeerTextResponse.of(text, PeerTextResponse.NOT_LEADER));
     }
 
-    private CompletableFuture<TextAnswer> timeToLive(String body) {
-        var question = LeaseText.readQuestion(body);
-        if (question.isEmpty()) {
-            return TextAnswer.UNREADABLE.atOnce();
+    private CompletableFuture<PeerTextResponse> timeToLive(String body) {
+        var parsed = LeaseTextCodec.readRequest(body);
+        if (parsed.isEmpty()) {
+            return PeerTextResponse.UNREADABLE.asFuture();
         }
-        return lessor.timeToLiveAsLeader(question.get())
-                .thenApply(answers -> answers.map(List::getFirst).map(LeaseText::answer))
-                .thenApply(text -> TextAnswer.of(text, TextAnswer.NOT_LEADER));
+        return lessor.timeToLiveAsLeader(parsed.get())
+                .thenApply(results -> results.map(List::getFirst).map(LeaseTextCodec::result))
+                .thenApply(text -> PeerTextResponse.of(text, PeerTextResponse.NOT_LEADER));
     }
 
-    private static void tell(Context request, CompletableFuture<TextAnswer> answer) {
+    private static void respond(Context request, CompletableFuture<PeerTextResponse> response) {
         request.future(
-                () -> answer.thenAccept(it -> request.status(it.status()).result(it.body())));
+                () -> response.thenAccept(it -> request.status(it.status()).result(it.body())));
     }
 
-    private void tell(Context request, Answer answer) {
-        switch (answer) {
-            case Answer.Changed _ -> list(request);
-            case Answer.Refused(var rejection, _) -> {
-                var wire = PromotionTexts.of(rejection);
-                request.status(wire.status()).result(wire.text() + "\n");
+    private void respond(Context request, Response response) {
+        switch (response) {
+            case Response.Changed _ -> list(request);
+            case Response.Refused(var rejection, _) -> {
+                var error = PromotionErrors.of(rejection);
+                request.status(error.status()).result(error.text() + "\n");
             }
-            case Answer.RemovedForEver _ -> request.status(404).result("membership: ID removed\n");
-            case Answer.Failed _ -> request.status(503).result("etcdserver: request timed out\n");
+            case Response.AlreadyRemoved _ -> request.status(404).result("membership: ID removed\n");
+            case Response.Failed _ -> request.status(503).result("etcdserver: request timed out\n");
         }
     }
 

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.Entry;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.RaftEntry;
+import turtlelab.node.consensus.RaftMessage;
 
 /**
  * Statistics of the AppendEntries traffic between this member and the others since startup. Heartbeats are counted only when late, as in etcd. Thread-safe.
@@ -17,28 +17,28 @@ public final class AppendTraffic {
  */
     private static final int OVERHEAD_BYTES = 64;
 
-    private final Time time;
-    private final Flow sent;
-    private final Flow received;
-    private final Map<MemberId, Acknowledgements> followers = new ConcurrentHashMap<>();
+    private final TimeSource time;
+    private final AppendRateMeter sent;
+    private final AppendRateMeter received;
+    private final Map<MemberId, FollowerAckTracker> followers = new ConcurrentHashMap<>();
 
-    private final Punctuality punctuality;
+    private final LateHeartbeatDetector heartbeats;
 
     /**
  * Creates empty statistics.
  * @param heartbeat the heartbeat interval
  */
-    public AppendTraffic(Time time, Duration heartbeat) {
+    public AppendTraffic(TimeSource time, Duration heartbeat) {
         this.time = time;
-        this.punctuality = new Punctuality(time, heartbeat);
-        this.sent = new Flow(time);
-        this.received = new Flow(time);
+        this.heartbeats = new LateHeartbeatDetector(time, heartbeat);
+        this.sent = new AppendRateMeter(time);
+        this.received = new AppendRateMeter(time);
     }
 
     /**
  * The total count and the recent rates.
  */
-    public record Figures(long count, double perSecond, double bytesPerSecond) {}
+    public record Rates(long count, double perSecond, double bytesPerSecond) {}
 
     /** From sending to acknowledgement, in milliseconds; all 0 before the first. */
     public record Latency(
@@ -54,47 +54,47 @@ public final class AppendTraffic {
     /**
  * Records an outgoing message.
  */
-    public void sending(Message message) {
-        if (message instanceof Message.Append append) {
-            sent.passed(size(append));
+    public void sending(RaftMessage message) {
+        if (message instanceof RaftMessage.AppendEntries append) {
+            sent.add(size(append));
             of(append.to()).sent(append.lastIndex());
-        } else if (message instanceof Message.Heartbeat heartbeat) {
-            punctuality.sending(heartbeat);
+        } else if (message instanceof RaftMessage.Heartbeat heartbeat) {
+            heartbeats.sending(heartbeat);
         }
     }
 
     /** Heartbeats of this member as a leader that went out too late. */
     public long lateHeartbeats() {
-        return punctuality.late();
+        return heartbeats.late();
     }
 
     /**
  * Records an incoming message.
  */
-    public void received(Message message) {
+    public void received(RaftMessage message) {
         switch (message) {
-            case Message.Append append -> {
-                received.passed(size(append));
-                followers.values().forEach(Acknowledgements::forget);
+            case RaftMessage.AppendEntries append -> {
+                received.add(size(append));
+                followers.values().forEach(FollowerAckTracker::clearPending);
             }
-            case Message.AppendAccepted accepted -> of(accepted.from()).accepted(accepted.match());
-            case Message.AppendRefused refused -> of(refused.from()).refused();
-            case Message.PreVoteRequest _,
-                    Message.PreVoteAnswer _,
-                    Message.VoteRequest _,
-                    Message.VoteAnswer _,
-                    Message.Heartbeat _,
-                    Message.HeartbeatAnswer _,
-                    Message.ForwardedCommands _,
-                    Message.ForwardedChange _,
-                    Message.ForwardRefused _,
-                    Message.ReadRequest _,
-                    Message.ReadAnswer _,
-                    Message.TimeoutNow _,
-                    Message.SnapshotOffer _,
-                    Message.SnapshotChunk _,
-                    Message.SnapshotAnswer _,
-                    Message.Removed _ -> {}
+            case RaftMessage.AppendAccepted accepted -> of(accepted.from()).accepted(accepted.match());
+            case RaftMessage.AppendRefused refused -> of(refused.from()).refused();
+            case RaftMessage.PreVoteRequest _,
+                    RaftMessage.PreVoteResponse _,
+                    RaftMessage.VoteRequest _,
+                    RaftMessage.VoteResponse _,
+                    RaftMessage.Heartbeat _,
+                    RaftMessage.HeartbeatResponse _,
+                    RaftMessage.ForwardedCommands _,
+                    RaftMessage.ForwardedChange _,
+                    RaftMessage.ForwardRefused _,
+                    RaftMessage.ReadIndexRequest _,
+                    RaftMessage.ReadIndexResponse _,
+                    RaftMessage.TimeoutNow _,
+                    RaftMessage.SnapshotOffer _,
+                    RaftMessage.SnapshotChunk _,
+                    RaftMessage.SnapshotResponse _,
+                    RaftMessage.Removed _ -> {}
         }
     }
 
@@ -112,23 +112,23 @@ public final class AppendTraffic {
         of(peer).lost();
     }
 
-    public Figures sent() {
-        return sent.figures();
+    public Rates sent() {
+        return sent.rates();
     }
 
-    public Figures received() {
-        return received.figures();
+    public Rates received() {
+        return received.rates();
     }
 
     public Follower follower(MemberId id) {
-        return of(id).figures();
+        return of(id).stats();
     }
 
-    private Acknowledgements of(MemberId peer) {
-        return followers.computeIfAbsent(peer, _ -> new Acknowledgements(time));
+    private FollowerAckTracker of(MemberId peer) {
+        return followers.computeIfAbsent(peer, _ -> new FollowerAckTracker(time));
     }
 
-    private static long size(Message.Append append) {
-        return OVERHEAD_BYTES + append.entries().stream().mapToLong(Entry::size).sum();
+    private static long size(RaftMessage.AppendEntries append) {
+        return OVERHEAD_BYTES + append.entries().stream().mapToLong(RaftEntry::size).sum();
     }
 }

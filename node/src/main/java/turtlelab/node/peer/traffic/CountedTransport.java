@@ -2,21 +2,21 @@ package turtlelab.node.peer.traffic;
 
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.engine.Transport;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.engine.RaftTransport;
 
 /**
  * A transport that records each outgoing message before it sends it.
  */
-public record CountedTransport(Transport carrier, AppendTraffic traffic) implements Transport {
+public record CountedTransport(RaftTransport delegate, AppendTraffic traffic) implements RaftTransport {
     @Override
-    public void send(MemberId to, Message message) {
+    public void send(MemberId to, RaftMessage message) {
         traffic.sending(message);
-        carrier.send(to, message);
+        delegate.send(to, message);
     }
 
     @Override
     public void membershipChanged(Membership membership) {
-        carrier.membershipChanged(membership);
+        delegate.membershipChanged(membership);
     }
 }

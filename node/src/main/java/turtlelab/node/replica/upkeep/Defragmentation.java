@@ -8,43 +8,43 @@ import java.util.concurrent.Executor;
  */
 final class Defragmentation {
     private static final int REWRITE_BYTES = 4 << 20;
-    private static final int MOST_ROUNDS = 10_000;
-    private static final int MOST_IDLE_ROUNDS = 2;
+    private static final int MAX_ROUNDS = 10_000;
+    private static final int MAX_IDLE_ROUNDS = 2;
 
-    private final Inside inside;
-    private final Errands errands;
-    private final Executor aside;
+    private final MaintenanceAccess replica;
+    private final ApplyThreadTasks applyTasks;
+    private final Executor background;
     private long smallest = Long.MAX_VALUE;
     private int rounds;
     private int idle;
 
     /**
  * 
- * @param aside runs the slow steps
+ * @param background runs the slow steps
  */
-    Defragmentation(Inside inside, Errands errands, Executor aside) {
-        this.inside = inside;
-        this.errands = errands;
-        this.aside = aside;
+    Defragmentation(MaintenanceAccess replica, ApplyThreadTasks applyTasks, Executor background) {
+        this.replica = replica;
+        this.applyTasks = applyTasks;
+        this.background = background;
     }
 
     CompletableFuture<Void> run() {
-        return errands.run(this::gather)
-                .thenRunAsync(inside::sync, aside)
-                .thenCompose(_ -> errands.run(() -> inside.shrink()))
-                .thenComposeAsync(_ -> next(), aside);
+        return applyTasks.run(this::rewrite)
+                .thenRunAsync(replica::sync, background)
+                .thenCompose(_ -> applyTasks.run(() -> replica.shrink()))
+                .thenComposeAsync(_ -> next(), background);
     }
 
-    private void gather() {
-        inside.storage().rewrite(REWRITE_BYTES);
-        inside.commit();
+    private void rewrite() {
+        replica.storage().rewrite(REWRITE_BYTES);
+        replica.commit();
     }
 
     private CompletableFuture<Void> next() {
-        var size = inside.storage().size().allocated();
+        var size = replica.storage().size().allocated();
         idle = size < smallest ? 0 : idle + 1;
         smallest = Math.min(smallest, size);
-        return ++rounds < MOST_ROUNDS && idle < MOST_IDLE_ROUNDS
+        return ++rounds < MAX_ROUNDS && idle < MAX_IDLE_ROUNDS
                 ? run()
                 : CompletableFuture.completedFuture(null);
     }

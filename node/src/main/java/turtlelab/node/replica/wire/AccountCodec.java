@@ -2,26 +2,26 @@ package turtlelab.node.replica.wire;
 
 import java.util.List;
 import turtlelab.node.state.auth.AccountChange;
-import turtlelab.node.state.auth.Asker;
+import turtlelab.node.state.auth.AuthInfo;
 import turtlelab.node.state.auth.Permission;
 
 /**
  * The log encoding of v3 auth changes and of a request's authenticated user.
  */
 final class AccountCodec {
-    private static final List<Asker.Proof> PROOFS =
+    private static final List<AuthInfo.Method> METHODS =
             List.of(
-                    Asker.Proof.NONE,
-                    Asker.Proof.BAD_TOKEN,
-                    Asker.Proof.CERTIFICATE,
-                    Asker.Proof.LOGIN,
-                    Asker.Proof.JWT,
-                    Asker.Proof.NODE);
+                    AuthInfo.Method.NONE,
+                    AuthInfo.Method.BAD_TOKEN,
+                    AuthInfo.Method.CERTIFICATE,
+                    AuthInfo.Method.LOGIN,
+                    AuthInfo.Method.JWT,
+                    AuthInfo.Method.NODE);
 
     private AccountCodec() {}
 
-    static void write(FieldWriter out, Asker asker) {
-        out.tag(PROOFS.indexOf(asker.proof())).text(asker.name()).number(asker.revision());
+    static void write(FieldWriter out, AuthInfo authInfo) {
+        out.tag(METHODS.indexOf(authInfo.method())).text(authInfo.name()).number(authInfo.revision());
     }
 
     static void write(FieldWriter out, AccountChange change) {
@@ -36,18 +36,18 @@ final class AccountCodec {
             case AccountChange.AddRole(var role) -> out.tag(7).text(role);
             case AccountChange.DeleteRole(var role) -> out.tag(8).text(role);
 
-            case AccountChange.Permit(var role, Permission(var range, var reads, var writes)) ->
+            case AccountChange.GrantPermission(var role, Permission(var range, var reads, var writes)) ->
                     OperationCodec.write(out.tag(9).text(role), range).flag(reads).flag(writes);
-            case AccountChange.Forbid(var role, var range) ->
+            case AccountChange.RevokePermission(var role, var range) ->
                     OperationCodec.write(out.tag(10).text(role), range);
         }
     }
 
-    static Asker asker(FieldReader in) throws MalformedCommand {
-        return new Asker(PROOFS.get(in.choice(PROOFS.size())), in.text(), in.number());
+    static AuthInfo authInfo(FieldReader in) throws MalformedCommandException {
+        return new AuthInfo(METHODS.get(in.choice(METHODS.size())), in.text(), in.number());
     }
 
-    static AccountChange change(FieldReader in) throws MalformedCommand {
+    static AccountChange change(FieldReader in) throws MalformedCommandException {
         var kind = in.tag();
         return switch (kind) {
             case 0 -> new AccountChange.Enable();
@@ -61,11 +61,11 @@ final class AccountCodec {
             case 8 -> new AccountChange.DeleteRole(in.text());
 
             case 9 ->
-                    new AccountChange.Permit(
+                    new AccountChange.GrantPermission(
                             in.text(),
                             new Permission(OperationCodec.range(in), in.flag(), in.flag()));
-            case 10 -> new AccountChange.Forbid(in.text(), OperationCodec.range(in));
-            default -> throw new MalformedCommand("change of accounts " + kind);
+            case 10 -> new AccountChange.RevokePermission(in.text(), OperationCodec.range(in));
+            default -> throw new MalformedCommandException("change of accounts " + kind);
         };
     }
 }

@@ -8,10 +8,10 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.v2.V2Command;
 
 /**
- * The log encoding of commands: format version (1 byte), proposal id (16 bytes), command, and the authenticated user if any. Decoding is total: it returns a command or throws {@link MalformedCommand}.
+ * The log encoding of commands: format version (1 byte), proposal id (16 bytes), command, and the authenticated user if any. Decoding is total: it returns a command or throws {@link MalformedCommandException}.
  */
 public final class CommandCodec {
-    private static final int FORM = 1;
+    private static final int FORMAT = 1;
 
     private static final int WRITE = 0;
     private static final int COMPACT = 1;
@@ -29,8 +29,8 @@ public final class CommandCodec {
     private static final int LOG_IN = 24;
 
     // Offsets of the command's tag and its operation's tag, after the format version and the id.
-    private static final int KIND = 17;
-    private static final int OPERATION = 18;
+    private static final int KIND_OFFSET = 17;
+    private static final int OPERATION_OFFSET = 18;
 
     private static final int EXPECTED_SIZE = 512;
 
@@ -43,21 +43,21 @@ public final class CommandCodec {
 
     public static Bytes encode(ProposalId id, Command command) {
         var out = new FieldWriter(EXPECTED_SIZE);
-        out.tag(FORM).fixed(id.origin().value()).fixed(id.sequence());
+        out.tag(FORMAT).fixed(id.origin().value()).fixed(id.sequence());
         writeCommand(out, command);
         return out.finish();
     }
 
     private static void writeCommand(FieldWriter out, Command command) {
         switch (command) {
-            case Command.Asked(var asker, var asked) -> {
-                writeCommand(out, asked);
-                AccountCodec.write(out, asker);
+            case Command.Authenticated(var authInfo, var inner) -> {
+                writeCommand(out, inner);
+                AccountCodec.write(out, authInfo);
             }
             case Command.ChangeAccounts(var change) ->
                     AccountCodec.write(out.tag(CHANGE_ACCOUNTS), change);
-            case Command.LogIn(var digest, var asker) ->
-                    AccountCodec.write(out.tag(LOG_IN).bytes(digest), asker);
+            case Command.LogIn(var digest, var authInfo) ->
+                    AccountCodec.write(out.tag(LOG_IN).bytes(digest), authInfo);
             case Command.Write(var operation) -> OperationCodec.write(out.tag(WRITE), operation);
             case Command.WriteInTerm(var operation, var term) ->
                     OperationCodec.write(out.tag(WRITE_IN_TERM).number(term), operation);
@@ -82,29 +82,29 @@ public final class CommandCodec {
 
     /** Whether the bytes are a put of one key, found without decoding them. */
     public static boolean isPut(Bytes bytes) {
-        return bytes.length() > OPERATION
-                && bytes.at(0) == FORM
-                && bytes.at(KIND) == WRITE
-                && bytes.at(OPERATION) == OperationCodec.PUT;
+        return bytes.length() > OPERATION_OFFSET
+                && bytes.at(0) == FORMAT
+                && bytes.at(KIND_OFFSET) == WRITE
+                && bytes.at(OPERATION_OFFSET) == OperationCodec.PUT;
     }
 
     /**
  * Decodes a log entry.
  */
-    public static Proposal decode(Bytes bytes) throws MalformedCommand {
+    public static Proposal decode(Bytes bytes) throws MalformedCommandException {
         var in = new FieldReader(bytes);
-        var form = in.tag();
-        if (form != FORM) {
-            throw new MalformedCommand("format " + form + " is not known to this version");
+        var format = in.tag();
+        if (format != FORMAT) {
+            throw new MalformedCommandException("format " + format + " is not known to this version");
         }
         var id = ProposalId.read(in);
         var command = command(in);
-        var signed = in.hasMore() ? new Command.Asked(AccountCodec.asker(in), command) : command;
+        var authenticated = in.hasMore() ? new Command.Authenticated(AccountCodec.authInfo(in), command) : command;
         in.end();
-        return new Proposal(id, signed);
+        return new Proposal(id, authenticated);
     }
 
-    private static Command command(FieldReader in) throws MalformedCommand {
+    private static Command command(FieldReader in) throws MalformedCommandException {
         var kind = in.tag();
         return switch (kind) {
             case WRITE -> new Command.Write(OperationCodec.read(in));
@@ -125,10 +125,10 @@ public final class CommandCodec {
                     new Command.PublishMember(new MemberId(in.fixed()), in.text(), in.texts());
             case SET_CLUSTER_VERSION -> new Command.SetClusterVersion(in.text());
             case CHANGE_ACCOUNTS -> new Command.ChangeAccounts(AccountCodec.change(in));
-            case LOG_IN -> new Command.LogIn(in.bytes(), AccountCodec.asker(in));
+            case LOG_IN -> new Command.LogIn(in.bytes(), AccountCodec.authInfo(in));
             case RAISE_ALARM -> new Command.RaiseAlarm(alarm(in));
             case DISARM_ALARM -> new Command.DisarmAlarm(alarm(in));
-            default -> throw new MalformedCommand("command " + kind);
+            default -> throw new MalformedCommandException("command " + kind);
         };
     }
 
@@ -138,7 +138,7 @@ public final class CommandCodec {
     }
 
     @SuppressWarnings("EnumOrdinal") // the ordinal is the wire format, as the enum documents
-    private static RaisedAlarm alarm(FieldReader in) throws MalformedCommand {
+    private static RaisedAlarm alarm(FieldReader in) throws MalformedCommandException {
         var alarm = Alarm.values()[in.choice(Alarm.values().length)];
         return new RaisedAlarm(new MemberId(in.fixed()), alarm);
     }
@@ -163,7 +163,7 @@ public final class CommandCodec {
         }
     }
 
-    private static V2Command v2(FieldReader in) throws MalformedCommand {
+    private static V2Command v2(FieldReader in) throws MalformedCommandException {
         var kind = in.tag();
         var path = in.text();
         return switch (kind) {
@@ -175,7 +175,7 @@ public final class CommandCodec {
             case 5 -> new V2Command.Delete(path, in.flag(), in.flag());
             case 6 -> new V2Command.CompareAndDelete(path, condition(in));
             case 7 -> new V2Command.Expire(path, in.number());
-            default -> throw new MalformedCommand("v2 change " + kind);
+            default -> throw new MalformedCommandException("v2 change " + kind);
         };
     }
 
@@ -186,7 +186,7 @@ public final class CommandCodec {
                 .flag(content.refresh());
     }
 
-    private static V2Command.Content content(FieldReader in) throws MalformedCommand {
+    private static V2Command.Content content(FieldReader in) throws MalformedCommandException {
         return new V2Command.Content(in.text(), in.flag(), in.number(), in.flag());
     }
 
@@ -194,7 +194,7 @@ public final class CommandCodec {
         out.optionalText(condition.value()).number(condition.index());
     }
 
-    private static V2Command.Condition condition(FieldReader in) throws MalformedCommand {
+    private static V2Command.Condition condition(FieldReader in) throws MalformedCommandException {
         return new V2Command.Condition(in.optionalText(), in.number());
     }
 }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 
 /**
- * A reader for the output of {@link FieldWriter}. For any input, every method returns a value or throws {@link MalformedCommand}, and allocates only for bytes that are present.
+ * A reader for the output of {@link FieldWriter}. For any input, every method returns a value or throws {@link MalformedCommandException}, and allocates only for bytes that are present.
  */
 final class FieldReader {
     private final ByteBuffer in;
@@ -19,27 +19,27 @@ final class FieldReader {
         in = bytes.asByteBuffer();
     }
 
-    int tag() throws MalformedCommand {
+    int tag() throws MalformedCommandException {
         need(1);
         return in.get() & 0xff;
     }
 
-    boolean flag() throws MalformedCommand {
+    boolean flag() throws MalformedCommandException {
         return choice(2) == 1;
     }
 
     /**
  * Reads a tag from 0 (inclusive) to the bound (exclusive).
  */
-    int choice(int bound) throws MalformedCommand {
+    int choice(int bound) throws MalformedCommandException {
         var tag = tag();
         if (tag >= bound) {
-            throw new MalformedCommand("choice " + tag + " of " + bound);
+            throw new MalformedCommandException("choice " + tag + " of " + bound);
         }
         return tag;
     }
 
-    long number() throws MalformedCommand {
+    long number() throws MalformedCommandException {
         var number = 0L;
         for (int shift = 0; shift < Long.SIZE; shift += 7) {
             var next = tag();
@@ -48,21 +48,21 @@ final class FieldReader {
                 return number;
             }
         }
-        throw new MalformedCommand("unterminated varint");
+        throw new MalformedCommandException("unterminated varint");
     }
 
-    long fixed() throws MalformedCommand {
+    long fixed() throws MalformedCommandException {
         need(Long.BYTES);
         return in.getLong();
     }
 
-    Bytes bytes() throws MalformedCommand {
+    Bytes bytes() throws MalformedCommandException {
         var raw = new byte[length()];
         in.get(raw);
         return Bytes.wrap(raw);
     }
 
-    String text() throws MalformedCommand {
+    String text() throws MalformedCommandException {
         var length = length();
         var raw = in.slice(in.position(), length);
         in.position(in.position() + length);
@@ -70,22 +70,22 @@ final class FieldReader {
             CharBuffer text = StandardCharsets.UTF_8.newDecoder().decode(raw);
             return text.toString();
         } catch (CharacterCodingException _) {
-            throw new MalformedCommand("invalid UTF-8");
+            throw new MalformedCommandException("invalid UTF-8");
         }
     }
 
-    @Nullable String optionalText() throws MalformedCommand {
+    @Nullable String optionalText() throws MalformedCommandException {
         return flag() ? text() : null;
     }
 
-    List<String> texts() throws MalformedCommand {
+    List<String> texts() throws MalformedCommandException {
         return list(FieldReader::text);
     }
 
     /**
  * Reads a count and that many elements; each takes at least one byte.
  */
-    <T> List<T> list(Element<T> element) throws MalformedCommand {
+    <T> List<T> list(Element<T> element) throws MalformedCommandException {
         var count = length();
         var list = new ArrayList<T>(Math.min(count, 1024));
         for (int i = 0; i < count; i++) {
@@ -98,29 +98,29 @@ final class FieldReader {
         return in.hasRemaining();
     }
 
-    void end() throws MalformedCommand {
+    void end() throws MalformedCommandException {
         if (in.hasRemaining()) {
-            throw new MalformedCommand(in.remaining() + " trailing bytes");
+            throw new MalformedCommandException(in.remaining() + " trailing bytes");
         }
     }
 
     /** Reads one element of a list. */
     interface Element<T> {
-        T read(FieldReader in) throws MalformedCommand;
+        T read(FieldReader in) throws MalformedCommandException;
     }
 
-    private int length() throws MalformedCommand {
+    private int length() throws MalformedCommandException {
         var length = number();
         if (length < 0 || length > in.remaining()) {
-            throw new MalformedCommand(
+            throw new MalformedCommandException(
                     "a length of " + length + " with " + in.remaining() + " left");
         }
         return (int) length;
     }
 
-    private void need(int count) throws MalformedCommand {
+    private void need(int count) throws MalformedCommandException {
         if (in.remaining() < count) {
-            throw new MalformedCommand("unexpected end of data");
+            throw new MalformedCommandException("unexpected end of data");
         }
     }
 }

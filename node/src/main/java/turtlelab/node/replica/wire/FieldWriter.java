@@ -18,7 +18,7 @@ final class FieldWriter {
     }
 
     FieldWriter tag(int tag) {
-        room(1);
+        ensureCapacity(1);
         array[size++] = (byte) tag;
         return this;
     }
@@ -28,7 +28,7 @@ final class FieldWriter {
     }
 
     FieldWriter number(long number) {
-        room(10);
+        ensureCapacity(10);
         var rest = number;
         while ((rest & ~0x7fL) != 0) {
             array[size++] = (byte) (rest | 0x80);
@@ -40,7 +40,7 @@ final class FieldWriter {
 
     /** Eight bytes, for numbers that are rarely small. */
     FieldWriter fixed(long number) {
-        room(Long.BYTES);
+        ensureCapacity(Long.BYTES);
         for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
             array[size++] = (byte) (number >>> shift);
         }
@@ -71,13 +71,13 @@ final class FieldWriter {
     }
 
     private FieldWriter raw(byte[] raw) {
-        room(raw.length);
+        ensureCapacity(raw.length);
         System.arraycopy(raw, 0, array, size, raw.length);
         size += raw.length;
         return this;
     }
 
-    private void room(int wanted) {
+    private void ensureCapacity(int wanted) {
         if (array.length - size < wanted) {
             array = Arrays.copyOf(array, Math.max(2 * array.length, size + wanted));
         }

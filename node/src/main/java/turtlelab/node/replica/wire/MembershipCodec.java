@@ -27,7 +27,7 @@ public final class MembershipCodec {
     /**
  * Empty bytes decode to the empty membership.
  */
-    public static Membership decode(Bytes bytes) throws MalformedCommand {
+    public static Membership decode(Bytes bytes) throws MalformedCommandException {
         if (bytes.isEmpty()) {
             return Membership.EMPTY;
         }
@@ -41,7 +41,7 @@ public final class MembershipCodec {
         return new Membership(members, Set.copyOf(removed));
     }
 
-    private static Peer peer(FieldReader in) throws MalformedCommand {
+    private static Peer peer(FieldReader in) throws MalformedCommandException {
         var id = new MemberId(in.fixed());
         var learner = in.flag();
         return new Peer(id, in.texts(), learner);

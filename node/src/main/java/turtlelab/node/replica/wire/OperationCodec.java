@@ -5,7 +5,7 @@ import turtlelab.node.state.kv.Compare;
 import turtlelab.node.state.kv.Compare.Relation;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.OperationCheck;
+import turtlelab.node.state.kv.OperationValidator;
 import turtlelab.node.state.kv.RangeOptions;
 import turtlelab.node.state.kv.RangeOptions.SortOrder;
 import turtlelab.node.state.kv.RangeOptions.SortTarget;
@@ -56,11 +56,11 @@ final class OperationCodec {
         }
     }
 
-    static Operation read(FieldReader in) throws MalformedCommand {
-        return read(in, OperationCheck.MAX_DEPTH);
+    static Operation read(FieldReader in) throws MalformedCommandException {
+        return read(in, OperationValidator.MAX_DEPTH);
     }
 
-    private static Operation read(FieldReader in, int depthLeft) throws MalformedCommand {
+    private static Operation read(FieldReader in, int depthLeft) throws MalformedCommandException {
         var kind = in.tag();
         return switch (kind) {
             case PUT ->
@@ -70,14 +70,14 @@ final class OperationCodec {
             case RANGE -> new Operation.Range(range(in), options(in));
             case TXN -> {
                 if (depthLeft == 0) {
-                    throw new MalformedCommand("transactions nested too deep");
+                    throw new MalformedCommandException("transactions nested too deep");
                 }
                 yield new Operation.Txn(
                         in.list(OperationCodec::compare),
                         in.list(each -> read(each, depthLeft - 1)),
                         in.list(each -> read(each, depthLeft - 1)));
             }
-            default -> throw new MalformedCommand("operation " + kind);
+            default -> throw new MalformedCommandException("operation " + kind);
         };
     }
 
@@ -90,7 +90,7 @@ final class OperationCodec {
         return out.bytes(range.key()).bytes(range.end());
     }
 
-    static KeyRange range(FieldReader in) throws MalformedCommand {
+    static KeyRange range(FieldReader in) throws MalformedCommandException {
         return new KeyRange(in.bytes(), in.bytes());
     }
 
@@ -107,7 +107,7 @@ final class OperationCodec {
                 .number(options.maxCreate());
     }
 
-    private static RangeOptions options(FieldReader in) throws MalformedCommand {
+    private static RangeOptions options(FieldReader in) throws MalformedCommandException {
         return new RangeOptions(
                 in.number(),
                 in.number(),
@@ -132,11 +132,11 @@ final class OperationCodec {
         }
     }
 
-    private static Compare compare(FieldReader in) throws MalformedCommand {
+    private static Compare compare(FieldReader in) throws MalformedCommandException {
         return new Compare(range(in), RELATIONS.get(in.choice(RELATIONS.size())), operand(in));
     }
 
-    private static Compare.Operand operand(FieldReader in) throws MalformedCommand {
+    private static Compare.Operand operand(FieldReader in) throws MalformedCommandException {
         var kind = in.tag();
         return switch (kind) {
             case 0 -> new Compare.Operand.Version(in.number());
@@ -144,7 +144,7 @@ final class OperationCodec {
             case 2 -> new Compare.Operand.ModRevision(in.number());
             case 3 -> new Compare.Operand.Value(in.bytes());
             case 4 -> new Compare.Operand.Lease(in.number());
-            default -> throw new MalformedCommand("operand " + kind);
+            default -> throw new MalformedCommandException("operand " + kind);
         };
     }
 }

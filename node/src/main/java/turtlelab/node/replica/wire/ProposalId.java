@@ -22,12 +22,12 @@ public record ProposalId(MemberId origin, long sequence) {
             var id = read(in);
             in.end();
             return Optional.of(id);
-        } catch (MalformedCommand _) {
+        } catch (MalformedCommandException _) {
             return Optional.empty();
         }
     }
 
-    static ProposalId read(FieldReader in) throws MalformedCommand {
+    static ProposalId read(FieldReader in) throws MalformedCommandException {
         return new ProposalId(new MemberId(in.fixed()), in.fixed());
     }
 }

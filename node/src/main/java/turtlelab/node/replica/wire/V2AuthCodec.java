@@ -36,7 +36,7 @@ final class V2AuthCodec {
         }
     }
 
-    static V2AuthCommand read(FieldReader in) throws MalformedCommand {
+    static V2AuthCommand read(FieldReader in) throws MalformedCommandException {
         var kind = in.tag();
         return switch (kind) {
             case 0 -> new V2AuthCommand.CreateUser(in.text(), in.optionalText(), optional(in));
@@ -58,7 +58,7 @@ final class V2AuthCodec {
                                     orNone(permissions(in)),
                                     permissions(in),
                                     permissions(in)));
-            default -> throw new MalformedCommand("v2 auth change " + kind);
+            default -> throw new MalformedCommandException("v2 auth change " + kind);
         };
     }
 
@@ -70,7 +70,7 @@ final class V2AuthCodec {
         }
     }
 
-    private static @Nullable V2Permissions permissions(FieldReader in) throws MalformedCommand {
+    private static @Nullable V2Permissions permissions(FieldReader in) throws MalformedCommandException {
         return in.flag() ? new V2Permissions(optional(in), optional(in)) : null;
     }
 
@@ -85,7 +85,7 @@ final class V2AuthCodec {
         }
     }
 
-    private static @Nullable List<String> optional(FieldReader in) throws MalformedCommand {
+    private static @Nullable List<String> optional(FieldReader in) throws MalformedCommandException {
         return in.flag() ? in.texts() : null;
     }
 }

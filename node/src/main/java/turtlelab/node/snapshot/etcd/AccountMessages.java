@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.bolt.Damaged;
+import turtlelab.node.bolt.CorruptBoltException;
 import turtlelab.node.state.auth.Permission;
-import turtlelab.node.state.auth.User;
+import turtlelab.node.state.auth.AuthUser;
 import turtlelab.node.state.kv.KeyRange;
 
 /** A user and a role as etcd stores them. */
@@ -32,9 +32,9 @@ final class AccountMessages {
 
     private AccountMessages() {}
 
-    static Bytes of(String name, User user) throws IOException {
-        var options = new Message().with(NO_PASSWORD, user.hash().isEmpty() ? 1 : 0);
-        return new Message()
+    static Bytes of(String name, AuthUser user) throws IOException {
+        var options = new ProtoRecord().with(NO_PASSWORD, user.hash().isEmpty() ? 1 : 0);
+        return new ProtoRecord()
                 .with(NAME, Bytes.utf8(name))
                 .with(PASSWORD, Bytes.utf8(user.hash()))
                 .withEach(ROLES, user.roles().stream().map(Bytes::utf8).toList())
@@ -47,12 +47,12 @@ final class AccountMessages {
         for (var it : role) {
             if (it.reads() || it.writes()) {
                 var type =
-                        new Message().with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
+                        new ProtoRecord().with(TYPE, it.writes() ? (it.reads() ? BOTH : WRITE) : READ);
                 permissions.add(
                         type.with(KEY, it.range().key()).with(END, it.range().end()).encoded());
             }
         }
-        return new Message()
+        return new ProtoRecord()
                 .with(NAME, Bytes.utf8(name))
                 .withEach(PERMISSIONS, permissions)
                 .encoded();
@@ -61,13 +61,13 @@ final class AccountMessages {
     /**
  * As in etcd, no password matches a value that is not a hash; such a user needs a certificate.
  */
-    static User user(Bytes name, Bytes value, long since) throws IOException {
-        var user = named(name, Message.read(value, "a user"));
+    static AuthUser user(Bytes name, Bytes value, long since) throws IOException {
+        var user = named(name, ProtoRecord.read(value, "a user"));
         var hash = user.bytes(PASSWORD).utf8();
         var hasPassword =
-                Message.read(user.bytes(OPTIONS), "a user").number(NO_PASSWORD) == 0
+                ProtoRecord.read(user.bytes(OPTIONS), "a user").number(NO_PASSWORD) == 0
                         && BCRYPT.matcher(hash).matches();
-        return new User(
+        return new AuthUser(
                 hasPassword ? hash : "",
                 since,
                 user.each(ROLES).stream().map(Bytes::utf8).toList());
@@ -75,8 +75,8 @@ final class AccountMessages {
 
     static List<Permission> role(Bytes name, Bytes value) throws IOException {
         var role = new ArrayList<Permission>();
-        for (var each : named(name, Message.read(value, "a role")).each(PERMISSIONS)) {
-            var it = Message.read(each, "a permission");
+        for (var each : named(name, ProtoRecord.read(value, "a role")).each(PERMISSIONS)) {
+            var it = ProtoRecord.read(each, "a permission");
             var type = it.number(TYPE);
             var range = new KeyRange(it.bytes(KEY), it.bytes(END));
             role.add(
@@ -89,9 +89,9 @@ final class AccountMessages {
     /**
  * Names are stored as strings, so two that are not valid UTF-8 could collide.
  */
-    private static Message named(Bytes name, Message account) throws IOException {
+    private static ProtoRecord named(Bytes name, ProtoRecord account) throws IOException {
         if (!account.bytes(NAME).equals(name)) {
-            throw new Damaged("the account " + name.utf8() + " is stored under a different name");
+            throw new CorruptBoltException("the account " + name.utf8() + " is stored under a different name");
         }
         if (!Bytes.utf8(name.utf8()).equals(name)) {
             throw new IOException(

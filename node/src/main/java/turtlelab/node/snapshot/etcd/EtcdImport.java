@@ -10,58 +10,58 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.bolt.BoltSink;
 import turtlelab.node.state.kv.KvStore;
 import turtlelab.node.state.kv.KvTables;
-import turtlelab.node.state.kv.index.Packed;
-import turtlelab.node.state.lease.Leases;
-import turtlelab.node.storage.ImageSink;
+import turtlelab.node.state.kv.index.PackedRevision;
+import turtlelab.node.state.lease.LeaseStore;
+import turtlelab.node.storage.StateSnapshotSink;
 
 /**
  * A converter from the buckets of etcd 3.4 to 3.6 to state tables. It validates each entry.
  */
 public final class EtcdImport implements BoltSink {
-    private static final int MOST_WARNINGS = 10;
+    private static final int MAX_WARNINGS = 10;
 
-    private final ImageSink sink;
-    private final Keys keys;
-    private final OwnBucket own;
-    private final Auth auth = new Auth();
-    private final Set<Bucket> seen = EnumSet.noneOf(Bucket.class);
+    private final StateSnapshotSink sink;
+    private final KeyBucket keyBucket;
+    private final TurtledBucket own;
+    private final AuthBuckets auth = new AuthBuckets();
+    private final Set<EtcdBucket> seen = EnumSet.noneOf(EtcdBucket.class);
     private final List<String> warnings = new ArrayList<>();
-    private @Nullable Bucket bucket;
+    private @Nullable EtcdBucket bucket;
     private long compacted = KvStore.NEVER;
     private long appliedIndex;
 
-    public EtcdImport(ImageSink sink) {
+    public EtcdImport(StateSnapshotSink sink) {
         this.sink = sink;
-        this.keys = new Keys(sink);
-        this.own = new OwnBucket(sink);
+        this.keyBucket = new KeyBucket(sink);
+        this.own = new TurtledBucket(sink);
     }
 
     @Override
     public void bucket(Bytes name) {
-        bucket = Bucket.named(name).orElse(null);
+        bucket = EtcdBucket.named(name).orElse(null);
         if (bucket == null) {
             warn("the bucket \"" + name.utf8() + "\" is not etcd's, and is left out");
             return;
         }
         seen.add(bucket);
-        if (bucket == Bucket.KEY) {
+        if (bucket == EtcdBucket.KEY) {
             sink.table(KvTables.REVISIONS);
-        } else if (bucket == Bucket.LEASE) {
-            sink.table(Leases.TABLE);
+        } else if (bucket == EtcdBucket.LEASE) {
+            sink.table(LeaseStore.TABLE);
         }
     }
 
     @Override
     public void entry(Bytes key, Bytes value) throws IOException {
         switch (bucket) {
-            case ALARM -> Cluster.warning(key).ifPresent(this::warn);
-            case AUTH -> auth.takeHead(key, value);
-            case ROLES -> auth.takeRole(key, value);
-            case USERS -> auth.takeUser(key, value);
-            case KEY -> keys.take(key, value);
-            case LEASE -> Grants.take(key, value, sink);
-            case META -> takeMeta(key, value);
-            case OWN -> own.take(key, value);
+            case ALARM -> ClusterBuckets.warning(key).ifPresent(this::warn);
+            case AUTH -> auth.readHeader(key, value);
+            case ROLES -> auth.readRole(key, value);
+            case USERS -> auth.readUser(key, value);
+            case KEY -> keyBucket.read(key, value);
+            case LEASE -> LeaseBucket.read(key, value, sink);
+            case META -> readMeta(key, value);
+            case OWN -> own.read(key, value);
             case CLUSTER, MEMBERS, REMOVED -> {} // a restored cluster has new members
             case null -> {}
         }
@@ -71,10 +71,10 @@ public final class EtcdImport implements BoltSink {
  * Sends the remaining tables to the sink and returns the warnings to show on restore.
  */
     public List<String> finish() throws IOException {
-        if (!seen.containsAll(Set.of(Bucket.KEY, Bucket.META))) {
+        if (!seen.containsAll(Set.of(EtcdBucket.KEY, EtcdBucket.META))) {
             throw new IOException("it is a bbolt database, but not one of etcd 3");
         }
-        keys.finish(compacted);
+        keyBucket.finish(compacted);
         auth.finish(own.finish(), sink);
         return warnings;
     }
@@ -83,7 +83,7 @@ public final class EtcdImport implements BoltSink {
  * The revision of the last retained change, which etcdctl reports as the file's revision.
  */
     public long newestEntry() {
-        return keys.newest();
+        return keyBucket.newest();
     }
 
     /** How far the log had been applied. */
@@ -94,12 +94,12 @@ public final class EtcdImport implements BoltSink {
     /**
  * A compaction takes effect once scheduled, since some of its revisions may already be gone.
  */
-    private void takeMeta(Bytes key, Bytes value) throws IOException {
-        if (key.equals(Bucket.FINISHED) || key.equals(Bucket.SCHEDULED)) {
-            compacted = Math.max(compacted, Packed.mainOf(RevisionKey.packed(value)));
-        } else if (key.equals(Bucket.APPLIED) && value.length() == Long.BYTES) {
+    private void readMeta(Bytes key, Bytes value) throws IOException {
+        if (key.equals(EtcdBucket.FINISHED) || key.equals(EtcdBucket.SCHEDULED)) {
+            compacted = Math.max(compacted, PackedRevision.mainOf(RevisionKey.packed(value)));
+        } else if (key.equals(EtcdBucket.APPLIED) && value.length() == Long.BYTES) {
             appliedIndex = value.asByteBuffer().getLong();
-        } else if (key.equals(Bucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-6]\\..*")) {
+        } else if (key.equals(EtcdBucket.STORAGE_VERSION) && !value.utf8().matches("3\\.[0-6]\\..*")) {
             throw new IOException(
                     ("it has the format of etcd %s, and turtled reads 3.4 to 3.6: downgrade that etcd, or copy its keys with `etcdctl make-mirror`")
                             .formatted(value.utf8()));
@@ -107,7 +107,7 @@ public final class EtcdImport implements BoltSink {
     }
 
     private void warn(String warning) {
-        if (warnings.size() < MOST_WARNINGS) {
+        if (warnings.size() < MAX_WARNINGS) {
             warnings.add(warning);
         }
     }

@@ -3,37 +3,37 @@ package turtlelab.node.snapshot.etcd;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.bolt.Damaged;
-import turtlelab.node.state.kv.index.Packed;
+import turtlelab.node.bolt.CorruptBoltException;
+import turtlelab.node.state.kv.index.PackedRevision;
 
 /**
  * A revision in etcd's key encoding: the main revision, an underscore, the sub-revision, and {@code t} for a tombstone.
  */
 final class RevisionKey {
     private static final int BYTES = 2 * Long.BYTES + 1;
-    private static final byte BETWEEN = '_';
+    private static final byte SEPARATOR = '_';
     private static final byte TOMBSTONE = 't';
 
     private RevisionKey() {}
 
     static Bytes of(long packed) {
-        var key = ByteBuffer.allocate(BYTES + (Packed.isDeletion(packed) ? 1 : 0));
-        key.putLong(Packed.mainOf(packed)).put(BETWEEN).putLong(Packed.subOf(packed));
+        var key = ByteBuffer.allocate(BYTES + (PackedRevision.isDeletion(packed) ? 1 : 0));
+        key.putLong(PackedRevision.mainOf(packed)).put(SEPARATOR).putLong(PackedRevision.subOf(packed));
         return Bytes.wrap((key.hasRemaining() ? key.put(TOMBSTONE) : key).array());
     }
 
     static long packed(Bytes key) throws IOException {
         var isDeletion = key.length() == BYTES + 1 && key.at(BYTES) == TOMBSTONE;
-        if ((key.length() != BYTES && !isDeletion) || key.at(Long.BYTES) != BETWEEN) {
-            throw new Damaged(key + " is not a revision");
+        if ((key.length() != BYTES && !isDeletion) || key.at(Long.BYTES) != SEPARATOR) {
+            throw new CorruptBoltException(key + " is not a revision");
         }
         var main = key.asByteBuffer().getLong();
         var sub = key.asByteBuffer().getLong(Long.BYTES + 1);
-        if (main < 0 || main > Packed.MAX_MAIN || sub < 0 || sub > Packed.MAX_SUB) {
+        if (main < 0 || main > PackedRevision.MAX_MAIN || sub < 0 || sub > PackedRevision.MAX_SUB) {
             throw new IOException(
                     "it has sub-revision %d of revision %d; turtled supports up to sub-revision %d of revision %d"
-                            .formatted(sub, main, Packed.MAX_SUB, Packed.MAX_MAIN));
+                            .formatted(sub, main, PackedRevision.MAX_SUB, PackedRevision.MAX_MAIN));
         }
-        return Packed.revision(main, (int) sub, isDeletion);
+        return PackedRevision.revision(main, (int) sub, isDeletion);
     }
 }

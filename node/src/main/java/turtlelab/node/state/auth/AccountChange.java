@@ -24,7 +24,7 @@ public sealed interface AccountChange {
 
     record DeleteRole(String role) implements AccountChange {}
 
-    record Permit(String role, Permission permission) implements AccountChange {}
+    record GrantPermission(String role, Permission permission) implements AccountChange {}
 
-    record Forbid(String role, KeyRange range) implements AccountChange {}
+    record RevokePermission(String role, KeyRange range) implements AccountChange {}
 }

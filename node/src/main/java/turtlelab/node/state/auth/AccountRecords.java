@@ -15,17 +15,17 @@ import turtlelab.node.state.kv.KeyRange;
 final class AccountRecords {
     private AccountRecords() {}
 
-    static Bytes of(Accounts.Head head) {
+    static Bytes of(Accounts.Header header) {
         return joined(
                 Stream.of(
-                        flag(head.enabled()), number(head.revision()), number(head.disabledAt())));
+                        flag(header.enabled()), number(header.revision()), number(header.disabledAt())));
     }
 
-    static Bytes of(User user) {
+    static Bytes of(AuthUser user) {
         var texts = Stream.concat(Stream.of(user.hash()), user.roles().stream());
         return joined(
                 Stream.concat(
-                        Stream.of(number(user.since())), texts.map(it -> counted(Bytes.utf8(it)))));
+                        Stream.of(number(user.since())), texts.map(it -> lengthPrefixed(Bytes.utf8(it)))));
     }
 
     static Bytes of(List<Permission> role) {
@@ -34,24 +34,24 @@ final class AccountRecords {
 
     private static Stream<byte[]> parts(Permission it) {
         return Stream.of(
-                counted(it.range().key()),
-                counted(it.range().end()),
+                lengthPrefixed(it.range().key()),
+                lengthPrefixed(it.range().end()),
                 flag(it.reads()),
                 flag(it.writes()));
     }
 
-    static Accounts.Head head(ByteBuffer in) {
-        return new Accounts.Head(in.get() != 0, in.getLong(), in.getLong());
+    static Accounts.Header header(ByteBuffer in) {
+        return new Accounts.Header(in.get() != 0, in.getLong(), in.getLong());
     }
 
-    static User user(ByteBuffer in) {
+    static AuthUser user(ByteBuffer in) {
         long since = in.getLong();
         var hash = bytes(in).utf8();
         var roles = new ArrayList<String>();
         while (in.hasRemaining()) {
             roles.add(bytes(in).utf8());
         }
-        return new User(hash, since, roles);
+        return new AuthUser(hash, since, roles);
     }
 
     static List<Permission> role(ByteBuffer in) {
@@ -78,7 +78,7 @@ final class AccountRecords {
         return ByteBuffer.allocate(Long.BYTES).putLong(number).array();
     }
 
-    private static byte[] counted(Bytes bytes) {
+    private static byte[] lengthPrefixed(Bytes bytes) {
         return ByteBuffer.allocate(Integer.BYTES + bytes.length())
                 .putInt(bytes.length())
                 .put(bytes.raw())

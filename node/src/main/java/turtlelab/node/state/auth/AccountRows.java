@@ -2,18 +2,18 @@ package turtlelab.node.state.auth;
 
 import java.util.List;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.storage.ImageSink;
+import turtlelab.node.storage.StateSnapshotSink;
 
 /**
- * A writer of imported accounts into the table of an {@link AccountStore}.
+ * A writer of imported accounts into the table of an {@link AuthStore}.
  */
 public final class AccountRows {
     public static final String TABLE = "accounts";
 
-    private final ImageSink sink;
+    private final StateSnapshotSink sink;
 
     /** Begins the table. */
-    public AccountRows(ImageSink sink) {
+    public AccountRows(StateSnapshotSink sink) {
         this.sink = sink;
         sink.table(TABLE);
     }
@@ -21,19 +21,19 @@ public final class AccountRows {
     /**
  * Writes the global auth settings; see {@link Accounts}.
  */
-    public void head(boolean enabled, long revision, long disabledAt) {
-        var head = new Accounts.Head(enabled, revision, disabledAt);
-        if (!head.equals(Accounts.Head.FIRST)) {
-            row(AccountStore.HEAD, "", AccountRecords.of(head));
+    public void header(boolean enabled, long revision, long disabledAt) {
+        var header = new Accounts.Header(enabled, revision, disabledAt);
+        if (!header.equals(Accounts.Header.FIRST)) {
+            row(AuthStore.HEADER, "", AccountRecords.of(header));
         }
     }
 
     public void role(String name, List<Permission> permissions) {
-        row(AccountStore.ROLE, name, AccountRecords.of(permissions));
+        row(AuthStore.ROLE, name, AccountRecords.of(permissions));
     }
 
-    public void user(String name, User user) {
-        row(AccountStore.USER, name, AccountRecords.of(user));
+    public void user(String name, AuthUser user) {
+        row(AuthStore.USER, name, AccountRecords.of(user));
     }
 
     private void row(char kind, String name, Bytes value) {

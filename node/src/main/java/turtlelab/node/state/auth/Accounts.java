@@ -18,8 +18,8 @@ public final class Accounts {
     public static final String ROOT = "root";
 
     static final Comparator<String> BY_BYTES = Comparator.comparing(Bytes::utf8);
-    private final Head head;
-    private final Map<String, User> users;
+    private final Header header;
+    private final Map<String, AuthUser> users;
     private final Map<String, List<Permission>> roles;
     private final Map<String, Scope> scopes = new ConcurrentHashMap<>();
 
@@ -27,23 +27,23 @@ public final class Accounts {
  * The global auth settings.
  * @param disabledAt the revision at which auth was last disabled, which invalidated all tokens
  */
-    record Head(boolean enabled, long revision, long disabledAt) {
-        static final Head FIRST = new Head(false, 1, 0);
+    record Header(boolean enabled, long revision, long disabledAt) {
+        static final Header FIRST = new Header(false, 1, 0);
     }
 
     /**
  * The combined permissions of a user's roles.
  */
-    record Scope(Reach reads, Reach writes) {}
+    record Scope(KeyRangeSet reads, KeyRangeSet writes) {}
 
-    Accounts(Head head, Map<String, User> users, Map<String, List<Permission>> roles) {
-        this.head = head;
+    Accounts(Header header, Map<String, AuthUser> users, Map<String, List<Permission>> roles) {
+        this.header = header;
         this.users = Map.copyOf(users);
         this.roles = Map.copyOf(roles);
     }
 
     public boolean enabled() {
-        return head.enabled();
+        return header.enabled();
     }
 
     /**
@@ -55,17 +55,17 @@ public final class Accounts {
 
     /** Grows with every change of a user or a role. */
     public long revision() {
-        return head.revision();
+        return header.revision();
     }
 
     /**
  * The revision at which auth was last disabled, which invalidated all tokens.
  */
     public long disabledAt() {
-        return head.disabledAt();
+        return header.disabledAt();
     }
 
-    public Optional<User> user(String name) {
+    public Optional<AuthUser> user(String name) {
         return Optional.ofNullable(users.get(name));
     }
 
@@ -87,19 +87,19 @@ public final class Accounts {
     /**
  * Whether a token issued at that auth revision is still valid.
  */
-    boolean honours(String name, long revision) {
+    boolean isLoginValid(String name, long revision) {
         var user = users.get(name);
-        return user != null && revision >= Math.max(user.since(), head.disabledAt());
+        return user != null && revision >= Math.max(user.since(), header.disabledAt());
     }
 
-    Scope scope(String name, User user) {
+    Scope scope(String name, AuthUser user) {
         return scopes.computeIfAbsent(
                 name,
-                _ -> new Scope(reach(user, Permission::reads), reach(user, Permission::writes)));
+                _ -> new Scope(ranges(user, Permission::reads), ranges(user, Permission::writes)));
     }
 
-    private Reach reach(User user, Predicate<Permission> kind) {
-        return new Reach(
+    private KeyRangeSet ranges(AuthUser user, Predicate<Permission> kind) {
+        return new KeyRangeSet(
                 user.roles().stream()
                         .flatMap(it -> roles.getOrDefault(it, List.of()).stream())
                         .filter(kind)

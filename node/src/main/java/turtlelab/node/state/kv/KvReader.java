@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.AnswerRoom;
-import turtlelab.node.state.KvCounts;
+import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.index.KeyHistory;
 import turtlelab.node.state.kv.index.KeyIndex;
-import turtlelab.node.state.kv.index.Packed;
+import turtlelab.node.state.kv.index.PackedRevision;
 
 /**
  * A reader for one request's ranges and transaction compares. It limits the total size of the response. Not thread-safe.
@@ -22,36 +22,36 @@ final class KvReader {
     static final int OVERHEAD = 64;
 
     private final KeyIndex index;
-    private final Revisions revisions;
-    private final AnswerRoom room;
-    private final KvCounts.Tally tally;
-    private long roomInAnswer;
-    private boolean crowded;
+    private final RevisionTable revisionTable;
+    private final ResponseBudget budget;
+    private final KvCounters.RequestCounter counter;
+    private long bytesLeft;
+    private boolean overBudget;
 
     /**
  * 
- * @param answerBytes the limit on keys and values in the response; 0 if no client waits
- * @param room the budget shared with other responses
+ * @param maxResponseBytes the limit on keys and values in the response; 0 if no client waits
+ * @param budget the budget shared with other responses
  */
     @SuppressWarnings("ReferenceEquality") // A sentinel means that no client waits.
-    KvReader(Sources sources, long answerBytes, AnswerRoom room) {
+    KvReader(Sources sources, long maxResponseBytes, ResponseBudget budget) {
         this.index = sources.index;
-        this.revisions = sources.revisions;
-        this.tally = sources.counts.tally();
-        this.room = room;
-        this.roomInAnswer = room.equals(AnswerRoom.NOBODY_WAITS) ? 0 : answerBytes;
+        this.revisionTable = sources.revisionTable;
+        this.counter = sources.counters.forRequest();
+        this.budget = budget;
+        this.bytesLeft = budget.equals(ResponseBudget.NO_RESPONSE) ? 0 : maxResponseBytes;
     }
 
     /** What all readers of a store share. */
-    record Sources(KeyIndex index, Revisions revisions, KvCounts counts) {}
+    record Sources(KeyIndex index, RevisionTable revisionTable, KvCounters counters) {}
 
     /**
  * Thrown when the response exceeds its limit.
  */
-    static final class TooLarge extends RuntimeException {
+    static final class TooLargeException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        TooLarge() {
+        TooLargeException() {
             super(null, null, false, false);
         }
     }
@@ -59,44 +59,44 @@ final class KvReader {
     /**
  * Whether data for the response should still be read.
  */
-    boolean isAnswering() {
-        return roomInAnswer > 0;
+    boolean isResponding() {
+        return bytesLeft > 0;
     }
 
     /**
  * The rejection, if the response did not fit.
  */
     Optional<Rejection> overflow() {
-        if (roomInAnswer >= 0) {
+        if (bytesLeft >= 0) {
             return Optional.empty();
         }
-        return Optional.of(crowded ? Rejection.ANSWERS_CROWDED : Rejection.ANSWER_TOO_LARGE);
+        return Optional.of(overBudget ? Rejection.ANSWERS_CROWDED : Rejection.ANSWER_TOO_LARGE);
     }
 
     /**
  * Reserves space in the response; false if none is left.
  */
-    boolean admits(KeyValue version) {
-        if (roomInAnswer > 0) {
+    boolean tryReserve(KeyValue version) {
+        if (bytesLeft > 0) {
             var size = OVERHEAD + version.key().length() + version.value().length();
-            crowded = size < roomInAnswer && !room.take(size);
-            roomInAnswer = crowded || size == roomInAnswer ? -1 : roomInAnswer - size;
+            overBudget = size < bytesLeft && !budget.tryReserve(size);
+            bytesLeft = overBudget || size == bytesLeft ? -1 : bytesLeft - size;
         }
-        return roomInAnswer > 0;
+        return bytesLeft > 0;
     }
 
     /**
  * The readable revisions: the newest, and the oldest that is still complete.
  */
-    record Moment(long revision, long compacted) {
+    record Window(long revision, long compacted) {
         /**
  * The rejection of a read at a revision (0 or less for the newest).
  */
-        Optional<Rejection> refusal(long asked) {
-            if (asked > revision) {
+        Optional<Rejection> rejection(long requested) {
+            if (requested > revision) {
                 return Optional.of(Rejection.FUTURE_REVISION);
             }
-            return asked > 0 && asked < compacted
+            return requested > 0 && requested < compacted
                     ? Optional.of(Rejection.COMPACTED)
                     : Optional.empty();
         }
@@ -105,69 +105,69 @@ final class KvReader {
     /**
  * Thrown when a compaction removed a version before the reader loaded it.
  */
-    static final class Overtaken extends RuntimeException {
+    static final class CompactedException extends RuntimeException {
         private static final long serialVersionUID = 1;
 
-        Overtaken() {
+        CompactedException() {
             super(null, null, false, false);
         }
     }
 
     /**
- * Reads a range whose revision is {@link Moment#refusal not rejected}.
- * @throws TooLarge if it does not fit into the response
+ * Reads a range whose revision is {@link Window#rejection not rejected}.
+ * @throws TooLargeException if it does not fit into the response
  */
-    KvResult.Ranged range(Operation.Range asked, Moment moment) {
-        var options = asked.options();
-        var revision = options.revision() > 0 ? options.revision() : moment.revision;
+    KvResult.Ranged range(Operation.Range requested, Window window) {
+        var options = requested.options();
+        var revision = options.revision() > 0 ? options.revision() : window.revision;
         if (options.countOnly()) {
             var count = new Matches(0);
-            walk(asked.range(), revision, count);
-            return new KvResult.Ranged(List.of(), count.total, false, moment.revision);
+            walk(requested.range(), revision, count);
+            return new KvResult.Ranged(List.of(), count.total, false, window.revision);
         }
-        if (Selection.isNeededFor(options)) {
-            return select(asked.range(), revision, options, moment);
+        if (RangeSelector.isNeededFor(options)) {
+            return select(requested.range(), revision, options, window);
         }
         var limit = options.limit() <= 0 ? Long.MAX_VALUE : options.limit();
-        var matches = new Matches(Math.min(limit, roomInAnswer / OVERHEAD + 1));
-        walk(asked.range(), revision, matches);
-        var found = load(matches.places, options);
+        var matches = new Matches(Math.min(limit, bytesLeft / OVERHEAD + 1));
+        walk(requested.range(), revision, matches);
+        var found = load(matches.positions, options);
         return new KvResult.Ranged(
-                found, matches.total, matches.total > found.size(), moment.revision);
+                found, matches.total, matches.total > found.size(), window.revision);
     }
 
     private KvResult.Ranged select(
-            KeyRange range, long revision, RangeOptions options, Moment moment) {
-        var selection = new Selection(options, this::load, roomInAnswer);
-        walk(range, revision, selection);
-        if (!selection.mayFit()) {
-            roomInAnswer = -1;
-            throw new TooLarge();
+            KeyRange range, long revision, RangeOptions options, Window window) {
+        var rangeSelector = new RangeSelector(options, this::load, bytesLeft);
+        walk(range, revision, rangeSelector);
+        if (!rangeSelector.mayFit()) {
+            bytesLeft = -1;
+            throw new TooLargeException();
         }
         return new KvResult.Ranged(
-                load(selection.places(), options),
-                selection.total(),
-                selection.hasMore(),
-                moment.revision);
+                load(rangeSelector.positions(), options),
+                rangeSelector.total(),
+                rangeSelector.hasMore(),
+                window.revision);
     }
 
     KeyIndex index() {
         return index;
     }
 
-    Revisions revisions() {
-        return revisions;
+    RevisionTable revisions() {
+        return revisionTable;
     }
 
-    KvCounts.Tally tally() {
-        return tally;
+    KvCounters.RequestCounter counter() {
+        return counter;
     }
 
     /**
  * Whether all compares hold.
  */
-    boolean holds(List<Compare> compares, Moment moment) {
-        return compares.stream().allMatch(compare -> holds(compare, moment));
+    boolean holds(List<Compare> compares, Window window) {
+        return compares.stream().allMatch(compare -> holds(compare, window));
     }
 
     /** The key's version now; null when it does not exist. */
@@ -176,16 +176,16 @@ final class KvReader {
         return history == null || !history.isLive() ? null : load(history.newest(), true);
     }
 
-    private boolean holds(Compare compare, Moment moment) {
-        tally.range();
+    private boolean holds(Compare compare, Window window) {
+        counter.range();
         var matches = new Matches(Long.MAX_VALUE);
-        walk(compare.range(), moment.revision, matches);
-        if (matches.places.isEmpty()) {
+        walk(compare.range(), window.revision, matches);
+        if (matches.positions.isEmpty()) {
             return !(compare.operand() instanceof Compare.Operand.Value)
                     && holds(compare, Missing.KEY);
         }
         var withValue = compare.operand() instanceof Compare.Operand.Value;
-        return matches.places.stream().allMatch(place -> holds(compare, load(place, withValue)));
+        return matches.positions.stream().allMatch(position -> holds(compare, load(position, withValue)));
     }
 
     private static boolean holds(Compare compare, KeyValue stored) {
@@ -211,44 +211,44 @@ final class KvReader {
     /**
  * A visitor of the live keys of a range, in key order.
  */
-    interface Finds {
-        void found(KeyHistory history, long place);
+    interface KeyVisitor {
+        void visit(KeyHistory history, long position);
     }
 
-    private void walk(KeyRange range, long revision, Finds finds) {
+    private void walk(KeyRange range, long revision, KeyVisitor visitor) {
         if (range.isSingle()) {
             var history = index.get(range.key());
             if (history != null) {
-                tell(history, revision, finds);
+                visitIfLive(history, revision, visitor);
             }
             return;
         }
-        for (var walk = index.in(range); walk.next(); ) {
-            tell(walk.history(), revision, finds);
+        for (var cursor = index.in(range); cursor.next(); ) {
+            visitIfLive(cursor.history(), revision, visitor);
         }
     }
 
-    private static void tell(KeyHistory history, long revision, Finds finds) {
-        var place = history.at(revision);
-        if (place != KeyHistory.NONE && !Packed.isDeletion(place)) {
-            finds.found(history, place);
+    private static void visitIfLive(KeyHistory history, long revision, KeyVisitor visitor) {
+        var position = history.at(revision);
+        if (position != KeyHistory.NONE && !PackedRevision.isDeletion(position)) {
+            visitor.visit(history, position);
         }
     }
 
-    private KeyValue load(long place, boolean withValue) {
-        var version = revisions.load(place, withValue);
+    private KeyValue load(long position, boolean withValue) {
+        var version = revisionTable.load(position, withValue);
         if (version == null) {
-            throw new Overtaken();
+            throw new CompactedException();
         }
         return version;
     }
 
-    private List<KeyValue> load(List<Long> places, RangeOptions options) {
-        var found = new ArrayList<KeyValue>(places.size());
-        for (var place : places) {
-            var version = load(place, !options.keysOnly());
-            if (!admits(version)) {
-                throw new TooLarge();
+    private List<KeyValue> load(List<Long> positions, RangeOptions options) {
+        var found = new ArrayList<KeyValue>(positions.size());
+        for (var position : positions) {
+            var version = load(position, !options.keysOnly());
+            if (!tryReserve(version)) {
+                throw new TooLargeException();
             }
             found.add(version);
         }
@@ -258,9 +258,9 @@ final class KvReader {
     /**
  * The result of a scan: the number of live keys, and the positions of the first ones.
  */
-    private static final class Matches implements Finds {
+    private static final class Matches implements KeyVisitor {
         private final long limit;
-        private final List<Long> places = new ArrayList<>();
+        private final List<Long> positions = new ArrayList<>();
         private long total;
 
         Matches(long limit) {
@@ -268,9 +268,9 @@ final class KvReader {
         }
 
         @Override
-        public void found(KeyHistory history, long place) {
+        public void visit(KeyHistory history, long position) {
             if (total++ < limit) {
-                places.add(place);
+                positions.add(position);
             }
         }
     }

@@ -16,5 +16,5 @@ public sealed interface KvResult {
     record Ranged(List<KeyValue> keyValues, long count, boolean more, long revision)
             implements KvResult {}
 
-    record TxnDone(boolean succeeded, List<KvResult> answers, long revision) implements KvResult {}
+    record TxnDone(boolean succeeded, List<KvResult> responses, long revision) implements KvResult {}
 }

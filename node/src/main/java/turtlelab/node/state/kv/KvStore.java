@@ -11,22 +11,22 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.AnswerRoom;
-import turtlelab.node.state.KvCounts;
+import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.index.KeyHistory;
 import turtlelab.node.state.kv.index.KeyIndex;
 import turtlelab.node.state.kv.index.KeyMemory;
-import turtlelab.node.state.kv.index.NameRoom;
-import turtlelab.node.state.kv.index.Packed;
-import turtlelab.node.state.sum.Stretch;
-import turtlelab.node.storage.Parts;
+import turtlelab.node.state.kv.index.KeyAllocator;
+import turtlelab.node.state.kv.index.PackedRevision;
+import turtlelab.node.state.sum.RevisionSpan;
+import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.Storage;
-import turtlelab.node.storage.Table;
+import turtlelab.node.storage.StorageTable;
 
 /**
- * The v3 MVCC store: every version of every key since the last compaction. <p>Versions are on disk in write order ({@link Revisions}). An in-memory {@link KeyIndex}, rebuilt by one scan on open, locates each key's versions. So a write appends and never searches the disk. <p>Only the apply thread writes. Readers take no locks: they capture the published {@link KvReader.Moment} and ignore newer versions. Versions are removed only after their compaction is published. A reader that races with one notices afterwards and returns COMPACTED, or retries if it asked for the newest revision.
+ * The v3 MVCC store: every version of every key since the last compaction. <p>Versions are on disk in write order ({@link RevisionTable}). An in-memory {@link KeyIndex}, rebuilt by one scan on open, locates each key's versions. So a write appends and never searches the disk. <p>Only the apply thread writes. Readers take no locks: they capture the published {@link KvReader.Window} and ignore newer versions. Versions are removed only after their compaction is published. A reader that races with one notices afterwards and returns COMPACTED, or retries if it asked for the newest revision.
  */
 public final class KvStore {
     /** Of a store that was never written to. */
@@ -40,39 +40,39 @@ public final class KvStore {
     public static final long NEVER = -1;
 
     private final Storage storage;
-    private final Table meta;
+    private final StorageTable meta;
     private final KeyIndex index;
-    private final Revisions revisions;
-    private final KvCounts counts = new KvCounts();
+    private final RevisionTable revisionTable;
+    private final KvCounters counts = new KvCounters();
     private final KvReader.Sources sources;
-    private final Leases leases;
-    private final Bounds bounds;
-    private final Compaction compaction;
-    private final Checksum checksum;
-    private KvReader.Moment applied;
-    private volatile KvReader.Moment published;
+    private final LeaseTracker leaseTracker;
+    private final Limits limits;
+    private final KvCompaction compaction;
+    private final KvHasher hasher;
+    private KvReader.Window applied;
+    private volatile KvReader.Window published;
 
     /**
  * The store's memory limits.
- * @param parts flushes a request's changes when they grow too large
- * @param answerBytes the limit on keys and values in one response
- * @param names allocates memory for long keys
+ * @param partialFlush flushes a request's changes when they grow too large
+ * @param maxResponseBytes the limit on keys and values in one response
+ * @param keyAllocator allocates memory for long keys
  */
-    public record Bounds(Parts parts, long answerBytes, NameRoom names) {
+    public record Limits(PartialFlush partialFlush, long maxResponseBytes, KeyAllocator keyAllocator) {
         /**
  * No leases.
  */
-        public static final Bounds NONE = new Bounds(Parts.NONE, Long.MAX_VALUE, NameRoom.HEAP);
+        public static final Limits NONE = new Limits(PartialFlush.NONE, Long.MAX_VALUE, KeyAllocator.HEAP);
     }
 
     /**
  * A lease lookup, and a listener for the keys attached to leases. Apply thread.
  */
-    public interface Leases {
+    public interface LeaseTracker {
         /**
  * No leases.
  */
-        Leases NONE = _ -> false;
+        LeaseTracker NONE = _ -> false;
 
         /** Whether there is such a lease; a write with any other is refused. */
         boolean exists(long lease);
@@ -84,62 +84,62 @@ public final class KvStore {
         default void deleted(Bytes key) {}
     }
 
-    private KvStore(Storage storage, Leases leases, Bounds bounds, KeyIndex index) {
+    private KvStore(Storage storage, LeaseTracker leaseTracker, Limits limits, KeyIndex index) {
         this.storage = storage;
-        this.leases = leases;
-        this.bounds = bounds;
+        this.leaseTracker = leaseTracker;
+        this.limits = limits;
         this.meta = storage.table(META);
         this.index = index;
-        this.revisions = new Revisions(storage, REVISIONS, bounds.parts);
-        this.sources = new KvReader.Sources(index, revisions, counts);
-        this.compaction = new Compaction(index, revisions, storage::uncommittedBytes);
-        this.checksum = new Checksum(index, revisions);
-        this.applied = new KvReader.Moment(rebuildIndex(), number(COMPACTED, NEVER));
+        this.revisionTable = new RevisionTable(storage, REVISIONS, limits.partialFlush);
+        this.sources = new KvReader.Sources(index, revisionTable, counts);
+        this.compaction = new KvCompaction(index, revisionTable, storage::uncommittedBytes);
+        this.hasher = new KvHasher(index, revisionTable);
+        this.applied = new KvReader.Window(rebuildIndex(), number(COMPACTED, NEVER));
         this.published = applied;
-        index.settle();
+        index.releasePredecessor();
         if (number(REMOVED, NEVER) < applied.compacted()) {
             compaction.begin(applied.compacted());
         }
     }
 
     /** Opens the store in its tables of the storage, reading every version once. */
-    public static KvStore open(Storage storage, Leases leases, Bounds bounds) {
-        return new KvStore(storage, leases, bounds, new KeyIndex(bounds.names));
+    public static KvStore open(Storage storage, LeaseTracker leaseTracker, Limits limits) {
+        return new KvStore(storage, leaseTracker, limits, new KeyIndex(limits.keyAllocator));
     }
 
     /**
  * Opens the store that replaces this one, which must no longer change. The two share their common long keys, since two copies might not fit in memory.
  */
-    public KvStore successor(Storage next, Leases leases) {
-        return new KvStore(next, leases, bounds, index.successor());
+    public KvStore successor(Storage next, LeaseTracker leaseTracker) {
+        return new KvStore(next, leaseTracker, limits, index.successor());
     }
 
     /** A store without leases and without bounds. */
     public static KvStore open(Storage storage) {
-        return open(storage, Leases.NONE, Bounds.NONE);
+        return open(storage, LeaseTracker.NONE, Limits.NONE);
     }
 
     /**
  * Applies a write (or a read that came through the log), and returns its full response.
  */
-    public KvAnswer apply(Operation operation) {
-        return apply(operation, AnswerRoom.ALONE);
+    public KvResponse apply(Operation operation) {
+        return apply(operation, ResponseBudget.UNLIMITED);
     }
 
     /**
  * Applies a write (or a read that came through the log).
- * @param room the budget for returned data, which is omitted if no client waits
+ * @param budget the budget for returned data, which is omitted if no client waits
  */
-    public KvAnswer apply(Operation operation, AnswerRoom room) {
-        var refusal = OperationCheck.refusal(operation, Integer.MAX_VALUE);
-        if (refusal.isPresent()) {
-            return new KvAnswer.Refused(refusal.get());
+    public KvResponse apply(Operation operation, ResponseBudget budget) {
+        var rejection = OperationValidator.rejection(operation, Integer.MAX_VALUE);
+        if (rejection.isPresent()) {
+            return new KvResponse.Refused(rejection.get());
         }
-        var reader = new KvReader(sources, bounds.answerBytes, room);
-        var writer = new KvWriter(reader, leases, applied);
+        var reader = new KvReader(sources, limits.maxResponseBytes, budget);
+        var writer = new KvWriter(reader, leaseTracker, applied);
         var answer = writer.run(operation);
-        reader.tally().endStep();
-        applied = new KvReader.Moment(writer.revision(), applied.compacted());
+        reader.counter().endStep();
+        applied = new KvReader.Window(writer.revision(), applied.compacted());
         return answer;
     }
 
@@ -147,11 +147,11 @@ public final class KvStore {
  * Deletes existing keys, in the order given and in one revision.
  */
     public void deleteAll(List<Bytes> keys) {
-        var reader = new KvReader(sources, 0, AnswerRoom.NOBODY_WAITS);
-        var writer = new KvWriter(reader, leases, applied);
+        var reader = new KvReader(sources, 0, ResponseBudget.NO_RESPONSE);
+        var writer = new KvWriter(reader, leaseTracker, applied);
         writer.deleteAll(keys);
-        reader.tally().endStep();
-        applied = new KvReader.Moment(writer.revision(), applied.compacted());
+        reader.counter().endStep();
+        applied = new KvReader.Window(writer.revision(), applied.compacted());
     }
 
     /**
@@ -164,7 +164,7 @@ public final class KvStore {
         if (revision > applied.revision()) {
             return Optional.of(Rejection.FUTURE_REVISION);
         }
-        applied = new KvReader.Moment(applied.revision(), revision);
+        applied = new KvReader.Window(applied.revision(), revision);
         // The newest version may be a tombstone that is removed; the scan would then miss the revision.
         put(REVISION, applied.revision());
         put(COMPACTED, revision);
@@ -175,8 +175,8 @@ public final class KvStore {
     /**
  * Bumps the revision and optionally marks it as compacted, so that clients that saw lost revisions notice. Only for a store that has no readers yet.
  */
-    public void skip(long count, boolean compacted) {
-        applied = new KvReader.Moment(applied.revision() + count, applied.compacted());
+    public void bumpRevision(long count, boolean compacted) {
+        applied = new KvReader.Window(applied.revision() + count, applied.compacted());
         put(REVISION, applied.revision());
         if (compacted) {
             compact(applied.revision());
@@ -197,9 +197,9 @@ public final class KvStore {
     /** Lets readers see everything applied so far, then does a bounded part of a compaction. */
     public void publish() {
         published = applied;
-        if (compaction.isUnderWay()) {
+        if (compaction.isRunning()) {
             compaction.step();
-            if (!compaction.isUnderWay()) {
+            if (!compaction.isRunning()) {
                 put(REMOVED, applied.compacted());
             }
         }
@@ -210,7 +210,7 @@ public final class KvStore {
      * it.
      */
     public boolean isCompacting() {
-        return compaction.isUnderWay();
+        return compaction.isRunning();
     }
 
     /** The published store, for any thread. */
@@ -221,19 +221,19 @@ public final class KvStore {
     /** One pass over all versions; gives the newest revision among them. */
     private long rebuildIndex() {
         var newest = new long[] {number(REVISION, FIRST_REVISION)};
-        revisions.scan(
+        revisionTable.scan(
                 (packed, version) -> {
-                    var life = new KeyHistory.Life(version.createRevision(), version.version());
+                    var generation = new KeyHistory.Generation(version.createRevision(), version.version());
                     var history = index.get(version.key());
                     index.put(
                             version.key().raw(),
                             history == null
-                                    ? KeyHistory.startingWith(packed, life)
-                                    : history.with(packed, life));
-                    if (Packed.isDeletion(packed)) {
-                        leases.deleted(version.key());
+                                    ? KeyHistory.startingWith(packed, generation)
+                                    : history.with(packed, generation));
+                    if (PackedRevision.isDeletion(packed)) {
+                        leaseTracker.deleted(version.key());
                     } else {
-                        leases.written(version.key(), version.lease());
+                        leaseTracker.written(version.key(), version.lease());
                     }
                     newest[0] = Math.max(newest[0], version.modRevision());
                 });
@@ -252,12 +252,12 @@ public final class KvStore {
     /**
  * Reads at the published revision, and retries after a concurrent compaction.
  */
-    private <T> T read(Function<KvReader.Moment, T> reading) {
+    private <T> T read(Function<KvReader.Window, T> reading) {
         try (var _ = storage.pin()) {
             while (true) {
-                var moment = published;
-                var answer = attempt(reading, moment);
-                if (published.compacted() == moment.compacted()) {
+                var window = published;
+                var answer = attempt(reading, window);
+                if (published.compacted() == window.compacted()) {
                     if (answer == null) {
                         throw new IllegalStateException("a version is missing in the state file");
                     }
@@ -268,10 +268,10 @@ public final class KvStore {
     }
 
     private static <T> @Nullable T attempt(
-            Function<KvReader.Moment, T> reading, KvReader.Moment moment) {
+            Function<KvReader.Window, T> reading, KvReader.Window window) {
         try {
-            return reading.apply(moment);
-        } catch (KvReader.Overtaken _) {
+            return reading.apply(window);
+        } catch (KvReader.CompactedException _) {
             return null;
         }
     }
@@ -299,23 +299,23 @@ public final class KvStore {
         }
 
         @Override
-        public KvCounts counts() {
+        public KvCounters counters() {
             return counts;
         }
 
         @Override
         public KvHash hash(long revision) {
-            return read(moment -> checksum.hash(revision, moment));
+            return read(window -> hasher.hash(revision, window));
         }
 
         @Override
-        public Stretch.Sum sum(Stretch stretch, long upTo) {
-            return read(moment -> checksum.of(stretch, upTo, moment.compacted()));
+        public RevisionSpan.Hash sum(RevisionSpan span, long upTo) {
+            return read(window -> hasher.of(span, upTo, window.compacted()));
         }
 
         @Override
-        public KvAnswer range(Operation.Range range, AnswerRoom room) {
-            return answer(range, room);
+        public KvResponse range(Operation.Range range, ResponseBudget budget) {
+            return respond(range, budget);
         }
 
         /**
@@ -325,48 +325,48 @@ public final class KvStore {
         public History history(long from, long upTo, Predicate<Bytes> wanted) {
             try (var _ = storage.pin()) {
                 var first = Math.max(from, FIRST_REVISION);
-                var found = revisions.history(first, upTo, wanted);
-                return from < published.compacted() ? History.GONE : found;
+                var found = revisionTable.history(first, upTo, wanted);
+                return from < published.compacted() ? History.COMPACTED : found;
             }
         }
 
         @Override
-        public KvAnswer readOnlyTxn(Operation.Txn txn, AnswerRoom room) {
-            return answer(txn, room);
+        public KvResponse readOnlyTxn(Operation.Txn txn, ResponseBudget budget) {
+            return respond(txn, budget);
         }
 
-        private KvAnswer answer(Operation operation, AnswerRoom room) {
-            var never = OperationCheck.refusal(operation, Integer.MAX_VALUE);
-            if (never.isPresent()) {
-                return new KvAnswer.Refused(never.get());
+        private KvResponse respond(Operation operation, ResponseBudget budget) {
+            var invalid = OperationValidator.rejection(operation, Integer.MAX_VALUE);
+            if (invalid.isPresent()) {
+                return new KvResponse.Refused(invalid.get());
             }
             return read(
-                    moment -> {
-                        var reader = new KvReader(sources, bounds.answerBytes, room);
-                        var answer = answerAt(moment, operation, reader);
-                        reader.tally().endStep();
+                    window -> {
+                        var reader = new KvReader(sources, limits.maxResponseBytes, budget);
+                        var answer = respondAt(window, operation, reader);
+                        reader.counter().endStep();
                         return answer;
                     });
         }
 
-        private static KvAnswer answerAt(
-                KvReader.Moment moment, Operation operation, KvReader reader) {
-            var plan = Plan.of(List.of(operation), reader, moment);
-            var refusal = plan.refuseRanges(moment);
-            if (refusal.isPresent()) {
+        private static KvResponse respondAt(
+                KvReader.Window window, Operation operation, KvReader reader) {
+            var plan = TxnPlan.of(List.of(operation), reader, window);
+            var rejection = plan.checkRanges(window);
+            if (rejection.isPresent()) {
                 if (operation instanceof Operation.Range) {
-                    reader.tally().range(); // etcd finds this out by reading.
+                    reader.counter().range(); // etcd finds this out by reading.
                 }
-                return new KvAnswer.Refused(refusal.get());
+                return new KvResponse.Refused(rejection.get());
             }
             try {
-                var result = plan.read(reader, moment).getFirst();
-                return new KvAnswer.Answered(
-                        result instanceof KvResult.TxnDone(var succeeded, var answers, _)
-                                ? new KvResult.TxnDone(succeeded, answers, moment.revision())
+                var result = plan.read(reader, window).getFirst();
+                return new KvResponse.Success(
+                        result instanceof KvResult.TxnDone(var succeeded, var responses, _)
+                                ? new KvResult.TxnDone(succeeded, responses, window.revision())
                                 : result);
-            } catch (KvReader.TooLarge _) {
-                return new KvAnswer.Refused(reader.overflow().orElseThrow());
+            } catch (KvReader.TooLargeException _) {
+                return new KvResponse.Refused(reader.overflow().orElseThrow());
             }
         }
     }

@@ -1,7 +1,7 @@
 package turtlelab.node.state.kv;
 
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.index.Packed;
+import turtlelab.node.state.kv.index.PackedRevision;
 
 /**
  * The table layout of a {@link KvStore}, for code that reads or fills the tables without opening the store.
@@ -25,25 +25,25 @@ public final class KvTables {
 
     /**
  * A put or a deletion.
- * @param packed its revision: see {@link Packed}
+ * @param packed its revision: see {@link PackedRevision}
  */
     public record Version(long packed, KeyValue keyValue) {
         /**
  * Decodes a table entry.
  */
         public static Version of(Bytes key, Bytes value) {
-            var packed = Revisions.packed(key, value);
-            return new Version(packed, Revisions.decode(packed, value.asByteBuffer(), true));
+            var packed = RevisionTable.packed(key, value);
+            return new Version(packed, RevisionTable.decode(packed, value.asByteBuffer(), true));
         }
 
         public Bytes entryKey() {
-            return Revisions.place(packed);
+            return RevisionTable.tableKey(packed);
         }
 
         public Bytes entryValue() {
-            return Packed.isDeletion(packed)
-                    ? Revisions.deletion(keyValue.key())
-                    : Revisions.put(keyValue);
+            return PackedRevision.isDeletion(packed)
+                    ? RevisionTable.deletion(keyValue.key())
+                    : RevisionTable.put(keyValue);
         }
     }
 
@@ -52,7 +52,7 @@ public final class KvTables {
  */
     public static long revisionIn(String table, Bytes key, Bytes value) {
         if (table.equals(REVISIONS) && key.length() == Long.BYTES && !value.isEmpty()) {
-            return Packed.mainOf(Revisions.packed(key, value));
+            return PackedRevision.mainOf(RevisionTable.packed(key, value));
         }
         var isRevision = table.equals(META) && key.equals(REVISION);
         return isRevision && value.length() == Long.BYTES ? value.asByteBuffer().getLong() : 0;

@@ -4,11 +4,11 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.AnswerRoom;
-import turtlelab.node.state.KvCounts;
+import turtlelab.node.state.ResponseBudget;
+import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.kv.index.KeyMemory;
-import turtlelab.node.state.sum.Stretch;
+import turtlelab.node.state.sum.RevisionSpan;
 
 /** The v3 key space for readers. */
 public interface KvView {
@@ -33,27 +33,27 @@ public interface KvView {
     /**
  * Operation counters since this member opened its state.
  */
-    KvCounts counts();
+    KvCounters counters();
 
     /** A checksum up to a revision, 0 for the newest. Slow: reads every version. */
     KvHash hash(long revision);
 
     /** A checksum of a part of history, up to a published revision. */
-    Stretch.Sum sum(Stretch stretch, long upTo);
+    RevisionSpan.Hash sum(RevisionSpan span, long upTo);
 
     /** Reads a range; a refusal is COMPACTED, FUTURE_REVISION or EMPTY_KEY. */
-    default KvAnswer range(Operation.Range range) {
-        return range(range, AnswerRoom.ALONE);
+    default KvResponse range(Operation.Range range) {
+        return range(range, ResponseBudget.UNLIMITED);
     }
 
     /** As {@link #range(Operation.Range)}, or ANSWERS_CROWDED. */
-    KvAnswer range(Operation.Range range, AnswerRoom room);
+    KvResponse range(Operation.Range range, ResponseBudget budget);
 
     /**
  * Reads a bounded batch of events between two revisions: always whole revisions, and at least one. The last revision must be published.
- * @param wanted selects the keys
+ * @param keyFilter selects the keys
  */
-    History history(long from, long upTo, Predicate<Bytes> wanted);
+    History history(long from, long upTo, Predicate<Bytes> keyFilter);
 
     /**
  * Adds the key's previous version to an event, unless there was none or it is compacted.
@@ -66,19 +66,19 @@ public interface KvView {
                 new Operation.Range(
                         KeyRange.single(event.kv().key()),
                         RangeOptions.asOf(event.kv().modRevision() - 1));
-        return range(before) instanceof KvAnswer.Answered(KvResult.Ranged(var found, _, _, _))
+        return range(before) instanceof KvResponse.Success(KvResult.Ranged(var found, _, _, _))
                         && !found.isEmpty()
                 ? new Event(event.kv(), event.isDeletion(), found.getFirst())
                 : event;
     }
 
     /** Runs a transaction that writes nothing; must not be called with one that does. */
-    default KvAnswer readOnlyTxn(Operation.Txn txn) {
-        return readOnlyTxn(txn, AnswerRoom.ALONE);
+    default KvResponse readOnlyTxn(Operation.Txn txn) {
+        return readOnlyTxn(txn, ResponseBudget.UNLIMITED);
     }
 
     /** As {@link #readOnlyTxn(Operation.Txn)}, or ANSWERS_CROWDED. */
-    KvAnswer readOnlyTxn(Operation.Txn txn, AnswerRoom room);
+    KvResponse readOnlyTxn(Operation.Txn txn, ResponseBudget budget);
 
     /**
  * A change of a key; a deletion has only key and mod revision.
@@ -88,7 +88,7 @@ public interface KvView {
         private static final long OVERHEAD = 64;
 
         /** About how much memory it takes, in bytes. */
-        public long weight() {
+        public long estimatedSize() {
             var before = previous == null ? 0 : previous.key().length() + previous.value().length();
             return OVERHEAD + kv.key().length() + kv.value().length() + before;
         }
@@ -101,6 +101,6 @@ public interface KvView {
  * @param isCompacted whether its start is compacted; then there are no events
  */
     record History(List<Event> events, long upTo, boolean isCompacted) {
-        static final History GONE = new History(List.of(), 0, true);
+        static final History COMPACTED = new History(List.of(), 0, true);
     }
 }

@@ -7,30 +7,30 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.KvCounts;
+import turtlelab.node.state.KvCounters;
 import turtlelab.node.state.Rejection;
 import turtlelab.node.state.kv.index.KeyHistory;
 import turtlelab.node.state.kv.index.KeyIndex;
-import turtlelab.node.state.kv.index.Packed;
+import turtlelab.node.state.kv.index.PackedRevision;
 
 /**
  * An executor of one write request. All its changes get the revision after {@code before}, with ascending sub-revisions. A rejected request writes nothing, unless it is rejected for its response size, which differs between members. Apply thread; single use.
  */
 final class KvWriter {
     private final KeyIndex index;
-    private final Revisions revisions;
+    private final RevisionTable revisionTable;
     private final KvReader reader;
-    private final KvCounts.Tally tally;
-    private final KvStore.Leases leases;
-    private final KvReader.Moment before;
+    private final KvCounters.RequestCounter counter;
+    private final KvStore.LeaseTracker leaseTracker;
+    private final KvReader.Window before;
     private int changes;
     private boolean inTxn;
 
-    KvWriter(KvReader reader, KvStore.Leases leases, KvReader.Moment before) {
+    KvWriter(KvReader reader, KvStore.LeaseTracker leaseTracker, KvReader.Window before) {
         this.index = reader.index();
-        this.revisions = reader.revisions();
-        this.tally = reader.tally();
-        this.leases = leases;
+        this.revisionTable = reader.revisions();
+        this.counter = reader.counter();
+        this.leaseTracker = leaseTracker;
         this.reader = reader;
         this.before = before;
     }
@@ -40,89 +40,89 @@ final class KvWriter {
         return changes == 0 ? before.revision() : before.revision() + 1;
     }
 
-    KvAnswer run(Operation operation) {
-        var plan = Plan.of(List.of(operation), reader, before);
-        var refusal =
+    KvResponse run(Operation operation) {
+        var plan = TxnPlan.of(List.of(operation), reader, before);
+        var rejection =
                 operation instanceof Operation.Put put
                         ? missingLease(put).or(() -> missingKey(put))
-                        : refusePuts(plan).or(() -> refuseRanges(plan));
-        if (refusal.isPresent()) {
-            return new KvAnswer.Refused(refusal.get());
+                        : checkPuts(plan).or(() -> checkRanges(plan));
+        if (rejection.isPresent()) {
+            return new KvResponse.Refused(rejection.get());
         }
         if (operation instanceof Operation.Txn) {
             inTxn = true;
-            tally.endStep();
+            counter.endStep();
         }
-        var answer = top(perform(plan).getFirst());
+        var result = withRevision(perform(plan).getFirst());
         return reader.overflow()
-                .<KvAnswer>map(KvAnswer.Refused::new)
-                .orElseGet(() -> new KvAnswer.Answered(answer));
+                .<KvResponse>map(KvResponse.Refused::new)
+                .orElseGet(() -> new KvResponse.Success(result));
     }
 
     /**
  * A nested transaction's result has no revision; the outermost has the store's.
  */
-    private KvResult top(KvResult answer) {
-        return answer instanceof KvResult.TxnDone(var succeeded, var answers, _)
-                ? new KvResult.TxnDone(succeeded, answers, revision())
-                : answer;
+    private KvResult withRevision(KvResult result) {
+        return result instanceof KvResult.TxnDone(var succeeded, var results, _)
+                ? new KvResult.TxnDone(succeeded, results, revision())
+                : result;
     }
 
     /**
  * Inside a transaction etcd reports a missing key before a missing lease.
  */
-    private Optional<Rejection> refusePuts(Plan plan) {
+    private Optional<Rejection> checkPuts(TxnPlan plan) {
         for (var step : plan.steps()) {
-            var refusal =
+            var rejection =
                     switch (step) {
-                        case Plan.Single(Operation.Put put) ->
+                        case TxnPlan.Single(Operation.Put put) ->
                                 missingKey(put).or(() -> missingLease(put));
-                        case Plan.Single _ -> Optional.<Rejection>empty();
-                        case Plan.Branch(_, var inner) -> refusePuts(inner);
+                        case TxnPlan.Single _ -> Optional.<Rejection>empty();
+                        case TxnPlan.Branch(_, var inner) -> checkPuts(inner);
                     };
-            if (refusal.isPresent()) {
-                return refusal;
+            if (rejection.isPresent()) {
+                return rejection;
             }
         }
         return Optional.empty();
     }
 
     private Optional<Rejection> missingLease(Operation.Put put) {
-        return put.lease() != 0 && !leases.exists(put.lease())
+        return put.lease() != 0 && !leaseTracker.exists(put.lease())
                 ? Optional.of(Rejection.LEASE_NOT_FOUND)
                 : Optional.empty();
     }
 
     private Optional<Rejection> missingKey(Operation.Put put) {
-        if (!keepsSomething(put)) {
+        if (!keepsValueOrLease(put)) {
             return Optional.empty();
         }
-        tally.range();
+        counter.range();
         var history = index.get(put.key());
         return history == null || !history.isLive()
                 ? Optional.of(Rejection.KEY_NOT_FOUND)
                 : Optional.empty();
     }
 
-    private static boolean keepsSomething(Operation.Put put) {
+    private static boolean keepsValueOrLease(Operation.Put put) {
         return put.ignoreValue() || put.ignoreLease();
     }
 
-    private Optional<Rejection> refuseRanges(Plan plan) {
-        return plan.refuseRanges(before);
+    private Optional<Rejection> checkRanges(TxnPlan plan) {
+        return plan.checkRanges(before);
     }
 
-    private List<KvResult> perform(Plan plan) {
-        var answers = new ArrayList<KvResult>(plan.steps().size());
+    private List<KvResult> perform(TxnPlan plan) {
+        var results = new ArrayList<KvResult>(plan.steps().size());
         for (var step : plan.steps()) {
-            answers.add(
+            results.add(
                     switch (step) {
-                        case Plan.Single(var operation) -> perform(operation);
-                        case Plan.Branch(var succeeded, var inner) ->
+                        case TxnPlan.Single(var operation) -> perform(operation);
+                        case TxnPlan.Branch(var succeeded, var inner) ->
                                 new KvResult.TxnDone(succeeded, perform(inner), 0);
                     });
         }
-        return answers;
+        return results;
     }
 
     private KvResult perform(Operation operation) {
@@ -135,11 +135,11 @@ final class KvWriter {
     }
 
     private KvResult range(Operation.Range range) {
-        tally.range();
-        if (reader.isAnswering()) {
+        counter.range();
+        if (reader.isResponding()) {
             try {
-                return reader.range(range, new KvReader.Moment(revision(), before.compacted()));
-            } catch (KvReader.TooLarge _) {
+                return reader.range(range, new KvReader.Window(revision(), before.compacted()));
+            } catch (KvReader.TooLargeException _) {
                 // The response will report the overflow; the remaining writes still run.
             }
         }
@@ -151,65 +151,65 @@ final class KvWriter {
         var history = index.get(put.key());
         var previous = needsPrevious(put) ? reader.current(put.key()) : null;
         var main = before.revision() + 1;
-        var life =
+        var generation =
                 history == null || !history.isLive()
-                        ? new KeyHistory.Life(main, 1)
-                        : new KeyHistory.Life(
-                                history.life().createRevision(), history.life().version() + 1);
-        var packed = Packed.revision(main, changes, false);
-        var version = written(put, previous, life);
-        revisions.appendPut(packed, version);
+                        ? new KeyHistory.Generation(main, 1)
+                        : new KeyHistory.Generation(
+                                history.generation().createRevision(), history.generation().version() + 1);
+        var packed = PackedRevision.revision(main, changes, false);
+        var version = written(put, previous, generation);
+        revisionTable.appendPut(packed, version);
         index.put(
                 put.key().raw(),
                 history == null
-                        ? KeyHistory.startingWith(packed, life)
-                        : history.with(packed, life));
-        leases.written(put.key(), version.lease());
+                        ? KeyHistory.startingWith(packed, generation)
+                        : history.with(packed, generation));
+        leaseTracker.written(put.key(), version.lease());
         changes++;
-        var told = put.prevKv() && previous != null && reader.admits(previous);
-        return new KvResult.Put(told ? previous : null, revision());
+        var returnsPrevious = put.prevKv() && previous != null && reader.tryReserve(previous);
+        return new KvResult.Put(returnsPrevious ? previous : null, revision());
     }
 
     /**
  * For a put outside a transaction, etcd checks and reads the key in one lookup.
  */
     private void count(Operation.Put put) {
-        tally.put();
-        if (keepsSomething(put) ? inTxn : put.prevKv()) {
-            tally.range();
+        counter.put();
+        if (keepsValueOrLease(put) ? inTxn : put.prevKv()) {
+            counter.range();
         }
     }
 
     private boolean needsPrevious(Operation.Put put) {
-        return keepsSomething(put) || (put.prevKv() && reader.isAnswering());
+        return keepsValueOrLease(put) || (put.prevKv() && reader.isResponding());
     }
 
-    private KeyValue written(Operation.Put put, @Nullable KeyValue previous, KeyHistory.Life life) {
+    private KeyValue written(Operation.Put put, @Nullable KeyValue previous, KeyHistory.Generation generation) {
         var value = put.ignoreValue() && previous != null ? previous.value() : put.value();
         var lease = put.ignoreLease() && previous != null ? previous.lease() : put.lease();
         var main = before.revision() + 1;
-        return new KeyValue(put.key(), value, life.createRevision(), main, life.version(), lease);
+        return new KeyValue(put.key(), value, generation.createRevision(), main, generation.version(), lease);
     }
 
     private KvResult delete(Operation.Delete delete) {
-        tally.deletion();
+        counter.deletion();
         if (delete.prevKv()) {
-            tally.range();
+            counter.range();
         }
         var previous = new ArrayList<KeyValue>();
         var deleted = 0;
         // One key at a time, since all of them might not fit in the heap. Replacing their histories does not disturb the cursor.
-        for (var walk = index.in(delete.range()); walk.next(); ) {
-            if (walk.history().isLive()) {
-                delete(Bytes.wrap(walk.key()), delete.prevKv() ? previous : null);
+        for (var cursor = index.in(delete.range()); cursor.next(); ) {
+            if (cursor.history().isLive()) {
+                delete(Bytes.wrap(cursor.key()), delete.prevKv() ? previous : null);
                 deleted++;
             }
         }
         return new KvResult.Deleted(deleted, List.copyOf(previous), revision());
     }
 
-    private void tell(KeyValue deleted, List<KeyValue> previous) {
-        if (reader.admits(deleted)) {
+    private void addPrevious(KeyValue deleted, List<KeyValue> previous) {
+        if (reader.tryReserve(deleted)) {
             previous.add(deleted);
         }
     }
@@ -219,7 +219,7 @@ final class KvWriter {
  */
     void deleteAll(List<Bytes> keys) {
         for (var key : keys) {
-            tally.deletion();
+            counter.deletion();
             delete(key, null);
         }
     }
@@ -229,13 +229,13 @@ final class KvWriter {
         if (history == null || !history.isLive()) {
             throw new IllegalStateException("a key to be deleted is gone");
         }
-        if (previous != null && reader.isAnswering()) {
-            tell(requireNonNull(reader.current(key)), previous);
+        if (previous != null && reader.isResponding()) {
+            addPrevious(requireNonNull(reader.current(key)), previous);
         }
-        var packed = Packed.revision(before.revision() + 1, changes, true);
-        revisions.appendDeletion(packed, key);
-        index.put(key.raw(), history.with(packed, KeyHistory.Life.OVER));
-        leases.deleted(key);
+        var packed = PackedRevision.revision(before.revision() + 1, changes, true);
+        revisionTable.appendDeletion(packed, key);
+        index.put(key.raw(), history.with(packed, KeyHistory.Generation.DELETED));
+        leaseTracker.deleted(key);
         changes++;
     }
 }

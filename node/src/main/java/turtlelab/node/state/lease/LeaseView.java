@@ -2,7 +2,7 @@ package turtlelab.node.state.lease;
 
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.base.Durations;
+import turtlelab.node.base.DurationHistogram;
 
 /**
  * The leases for readers on any thread. They see each lease as it is now, which may be a batch
@@ -30,5 +30,5 @@ public interface LeaseView {
      *
      * @param ttls of all that were granted
      */
-    record Counts(long granted, long revoked, Durations ttls) {}
+    record Counts(long granted, long revoked, DurationHistogram ttls) {}
 }

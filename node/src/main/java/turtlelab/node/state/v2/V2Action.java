@@ -13,10 +13,10 @@ public enum V2Action {
     COMPARE_AND_DELETE("compareAndDelete"),
     EXPIRE("expire");
 
-    private final String word;
+    private final String wireName;
 
-    V2Action(String word) {
-        this.word = word;
+    V2Action(String wireName) {
+        this.wireName = wireName;
     }
 
     /** Whether the key is gone afterwards. */
@@ -30,7 +30,7 @@ public enum V2Action {
     /**
  * The name on the wire.
  */
-    public String word() {
-        return word;
+    public String wireName() {
+        return wireName;
     }
 }

@@ -29,13 +29,13 @@ public sealed interface V2Command {
     record CompareAndDelete(String path, Condition condition) implements V2Command {}
 
     /**
- * Deletes up to {@link #MOST} keys that expire at or before the given time, soonest first; the proposer checks whether more are due. {@code path} is the root.
+ * Deletes up to {@link #MAX_KEYS} keys that expire at or before the given time, soonest first; the proposer checks whether more are due. {@code path} is the root.
  */
     record Expire(String path, long untilMillis) implements V2Command {
         /**
  * Bounds the time that one log entry takes to apply.
  */
-        public static final int MOST = 500;
+        public static final int MAX_KEYS = 500;
 
         public Expire(long untilMillis) {
             this("/", untilMillis);

@@ -21,7 +21,7 @@ public interface V2View {
  * The first matching event at or after an index. As in etcd, the last thousand changes of all keys are retained.
  * @param from at least 1; may be in the future
  */
-    V2Next next(V2Interest interest, long from);
+    V2WatchResult next(V2WatchFilter filter, long from);
 
     /**
      * Wall-clock milliseconds of the next expiration; {@link Long#MAX_VALUE} when nothing expires.

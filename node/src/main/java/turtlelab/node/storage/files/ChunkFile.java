@@ -11,10 +11,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * An MVStore file store on a {@link StateFile}. Recovery sees only commits made through {@link #commit}; writes that MVStore makes on its own are ignored. <p>After a failed write, sync or truncation, all later ones fail: the disk's content is unknown, and the OS may report the error only once.
  */
-public final class ChunkFile extends TimelessStore {
+public final class ChunkFile extends DeterministicFileStore {
     private final StateFile file;
-    private final Anchors anchors;
-    private final @Nullable Anchor found;
+    private final SuperblockSlots slots;
+    private final @Nullable Superblock found;
     private final Object syncing = new Object();
     private volatile @Nullable Throwable failure;
 
@@ -24,13 +24,13 @@ public final class ChunkFile extends TimelessStore {
     public ChunkFile(StateFile file, String name, int cacheMegabytes) throws IOException {
         super(cacheMegabytes);
         this.file = file;
-        this.anchors = new Anchors(file);
-        var anchor = anchors.find();
-        var isEmpty = anchor == null ? file.size() <= Anchors.BYTES : anchor.version() == 0;
-        this.found = isEmpty ? null : anchor;
+        this.slots = new SuperblockSlots(file);
+        var superblock = slots.find();
+        var isEmpty = superblock == null ? file.size() <= SuperblockSlots.BYTES : superblock.version() == 0;
+        this.found = isEmpty ? null : superblock;
         init(name, false);
         if (isEmpty) {
-            anchors.restart();
+            slots.reset();
         }
         setSize(file.size());
     }
@@ -41,18 +41,18 @@ public final class ChunkFile extends TimelessStore {
     @Override
     public void commit() {
         getMvStore().commit();
-        anchor();
+        recordCommit();
     }
 
-    private void anchor() {
+    private void recordCommit() {
         var last = lastChunk;
         if (last != null) {
-            change("write", () -> anchors.committed(at(last)));
+            change("write", () -> slots.committed(at(last)));
         }
     }
 
-    private static Anchor at(SFChunk chunk) {
-        return new Anchor(chunk.version, chunk.id, chunk.block, List.of());
+    private static Superblock at(SFChunk chunk) {
+        return new Superblock(chunk.version, chunk.id, chunk.block, List.of());
     }
 
     @Override
@@ -60,7 +60,7 @@ public final class ChunkFile extends TimelessStore {
         var bytes = ByteBuffer.allocate(length);
         if (position == 0 && found != null) {
             var header = found.header();
-            return bytes.put(0, header).put(Anchor.BLOCK, header);
+            return bytes.put(0, header).put(Superblock.BLOCK, header);
         }
         try {
             file.read(position, bytes);
@@ -73,13 +73,13 @@ public final class ChunkFile extends TimelessStore {
     }
 
     /**
- * Skips MVStore's header, which {@link Anchors} replaces.
+ * Skips MVStore's header, which {@link SuperblockSlots} replaces.
  */
     @Override
     protected void writeFully(@Nullable SFChunk chunk, long position, ByteBuffer bytes) {
         int length = bytes.remaining();
         if (position > 0) {
-            change("write", () -> anchors.write(position, bytes));
+            change("write", () -> slots.write(position, bytes));
             writeCount.incrementAndGet();
             writeBytes.addAndGet(length);
         }
@@ -88,7 +88,7 @@ public final class ChunkFile extends TimelessStore {
 
     @Override
     protected void truncate(long size) {
-        change("truncate", () -> anchors.truncate(size));
+        change("truncate", () -> slots.truncate(size));
         setSize(Math.min(size(), size));
         writeCount.incrementAndGet();
     }
@@ -98,14 +98,14 @@ public final class ChunkFile extends TimelessStore {
     public void sync() {
         var last = lastChunk;
         if (found == null && last != null) {
-            anchors.adopt(at(last)); // a file that MVStore itself has written
+            slots.adopt(at(last)); // a file that MVStore itself has written
         }
         synchronized (syncing) {
-            change("sync", anchors::sync);
+            change("sync", slots::sync);
         }
         saveChunkLock.lock();
         try {
-            var used = getAfterLastBlock_() * Anchor.BLOCK;
+            var used = getAfterLastBlock_() * Superblock.BLOCK;
             if (size() - used > size() / 100) {
                 truncate(used);
             }
@@ -121,7 +121,7 @@ public final class ChunkFile extends TimelessStore {
     protected void readStoreHeader(boolean recoveryMode) {
         var size = size();
         if (found != null) {
-            setSize(Anchors.BYTES);
+            setSize(SuperblockSlots.BYTES);
         }
         super.readStoreHeader(recoveryMode);
         setSize(size);

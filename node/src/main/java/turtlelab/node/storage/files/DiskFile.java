@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.Semaphore;
-import turtlelab.node.base.DiskTrouble;
+import turtlelab.node.base.DiskErrors;
 
 /**
  * A real file that a thread interrupt cannot close. <p>Java closes a FileChannel for all threads when one reader is interrupted, so this class uses uninterruptible I/O. Each reader borrows a handle, because a handle has one position. All handles are opened up front, since the name may later refer to another file, and closed together, since on Linux closing any of them releases the process's lock on the file.
@@ -30,7 +30,7 @@ final class DiskFile implements StateFile {
     private final Path path;
     private final Object identity;
     private final AsynchronousFileChannel lock;
-    private final Semaphore turns = new Semaphore(HANDLES);
+    private final Semaphore permits = new Semaphore(HANDLES);
     private final Deque<RandomAccessFile> idle = new ConcurrentLinkedDeque<>();
     private volatile boolean closed;
 
@@ -43,7 +43,7 @@ final class DiskFile implements StateFile {
     static DiskFile open(Path path) throws IOException {
         var identity = Files.readAttributes(path, BasicFileAttributes.class).fileKey();
         if (!OPEN.add(identity)) {
-            throw new StateFolder.FileInUse(path.toString());
+            throw new StateFolder.FileInUseException(path.toString());
         }
         DiskFile file;
         try {
@@ -62,15 +62,15 @@ final class DiskFile implements StateFile {
     }
 
     private void start() throws IOException {
-        if (!isLocked()) {
-            throw new StateFolder.FileInUse(path.toString());
+        if (!tryLock()) {
+            throw new StateFolder.FileInUseException(path.toString());
         }
         for (int i = 0; i < HANDLES; i++) {
             idle.add(new RandomAccessFile(path.toFile(), "rw"));
         }
     }
 
-    private boolean isLocked() throws IOException {
+    private boolean tryLock() throws IOException {
         try {
             return lock.tryLock() != null;
         } catch (OverlappingFileLockException _) {
@@ -130,7 +130,7 @@ final class DiskFile implements StateFile {
         }
         closed = true;
         for (int i = 0; i < HANDLES; i++) {
-            turns.acquireUninterruptibly();
+            permits.acquireUninterruptibly();
         }
         try (lock) {
             for (var handle = idle.poll(); handle != null; handle = idle.poll()) {
@@ -138,7 +138,7 @@ final class DiskFile implements StateFile {
             }
         } finally {
             OPEN.remove(identity);
-            turns.release(HANDLES);
+            permits.release(HANDLES);
         }
     }
 
@@ -147,7 +147,7 @@ final class DiskFile implements StateFile {
     }
 
     private <T> T use(Work<T> work) throws IOException {
-        turns.acquireUninterruptibly();
+        permits.acquireUninterruptibly();
         try {
             if (closed) {
                 throw new IOException(path + " is closed");
@@ -156,12 +156,12 @@ final class DiskFile implements StateFile {
             try {
                 return work.with(handle);
             } catch (IOException e) {
-                throw DiskTrouble.at(path, e);
+                throw DiskErrors.withFile(path, e);
             } finally {
                 idle.push(handle);
             }
         } finally {
-            turns.release();
+            permits.release();
         }
     }
 }

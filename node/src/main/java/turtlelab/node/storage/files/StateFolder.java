@@ -17,7 +17,7 @@ public interface StateFolder {
 
     /**
  * Opens and locks a file, creating it with owner-only access if absent.
- * @throws FileInUse if it is already open, here or in another process
+ * @throws FileInUseException if it is already open, here or in another process
  */
     StateFile open(String name) throws IOException;
 
@@ -37,10 +37,10 @@ public interface StateFolder {
     /**
  * Thrown when a file is already open.
  */
-    final class FileInUse extends IOException {
+    final class FileInUseException extends IOException {
         private static final long serialVersionUID = 1;
 
-        public FileInUse(String name) {
+        public FileInUseException(String name) {
             super(name + " is in use by another process");
         }
     }

@@ -80,25 +80,25 @@ final class ProcessCluster implements AutoCloseable {
         }
     }
 
-    TurtledProcess process(int place) {
-        return processes.get(place);
+    TurtledProcess process(int index) {
+        return processes.get(index);
     }
 
-    void kill(int place) throws InterruptedException {
-        processes.remove(place).close();
+    void kill(int index) throws InterruptedException {
+        processes.remove(index).close();
     }
 
     /** Returns when all are healthy again. */
-    void restart(int place) throws Exception {
-        run(place);
+    void restart(int index) throws Exception {
+        run(index);
         awaitHealth();
     }
 
-    private void run(int place) throws IOException {
-        var node = nodes.get(place);
+    private void run(int index) throws IOException {
+        var node = nodes.get(index);
         var list = nodes.stream().map(TestNode::entry).collect(Collectors.joining(","));
         var log = directory.resolve(node.name() + ".log");
-        processes.put(place, TurtledProcess.start(log, Map.of(), node.flags(list)));
+        processes.put(index, TurtledProcess.start(log, Map.of(), node.flags(list)));
     }
 
     private void awaitHealth() {

@@ -91,14 +91,14 @@ final class ConfigFileTest {
                     data-dir: "open              | is not closed
                     data-dir: *nobody            | write the value itself
                     """)
-    void aMistakeIsRefusedWithItsLineAndTheCure(String line, String cure) {
+    void anErrorIsReportedWithItsLineAndTheFix(String line, String fix) {
         assertThatThrownBy(() -> read("name: a\n" + line + "\n"))
                 .hasMessageStartingWith(file() + ":2: ")
-                .hasMessageContaining(cure);
+                .hasMessageContaining(fix);
     }
 
     @Test
-    void valuesThatDoNotGoTogetherAreToldWithTheirLines() {
+    void conflictingValuesAreReportedWithTheirLines() {
         assertThatThrownBy(() -> NodeConfig.of(read("name: a\nelection-timeout: 300\n")))
                 .hasMessageContaining("should be at least as 5 times")
                 .hasMessageEndingWith("\n" + file() + ":2: election-timeout is set here");
@@ -150,10 +150,10 @@ final class ConfigFileTest {
         assertThat(config.behaviour().timing().snapshotCount()).isEqualTo(100_000);
     }
 
-    private static Map<String, String> values(Settings settings) {
+    private static Map<String, String> values(FlagSettings settings) {
         var values = new HashMap<String, String>();
-        Flags.all().stream()
-                .map(Flag::name)
+        NodeFlags.all().stream()
+                .map(NodeFlag::name)
                 .filter(settings::isGiven)
                 .forEach(it -> values.put(it, settings.text(it)));
         return values;
@@ -169,12 +169,12 @@ final class ConfigFileTest {
         return folder.resolve("etcd.yml");
     }
 
-    private Settings read(String text) throws Exception {
+    private FlagSettings read(String text) throws Exception {
         return settings(Map.of(), "--config-file=" + Files.writeString(file(), text));
     }
 
-    private static Settings settings(Map<String, String> environment, String... words)
-            throws ConfigFailure {
-        return Settings.of(FlagParser.parse(List.of(words)).values(), environment);
+    private static FlagSettings settings(Map<String, String> environment, String... args)
+            throws ConfigException {
+        return FlagSettings.of(FlagParser.parse(List.of(args)).values(), environment);
     }
 }

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
 
@@ -37,11 +37,11 @@ final class FlagEffectsTest {
     void withoutFsyncTheLogIsNeverSyncedAndStillKeptOverARestart() throws Exception {
         try (var node = start(2, "--unsafe-no-fsync")) {
             assertThat(node.put("a", "kept")).isTrue();
-            assertThat(node.answer("/metrics")).containsPattern(SYNCS + " 0(\\.0)?\n");
+            assertThat(node.fetch("/metrics")).containsPattern(SYNCS + " 0(\\.0)?\n");
         }
         try (var node = start(2)) {
             assertThat(node.get("a")).contains("kept");
-            assertThat(node.answer("/metrics")).containsPattern(SYNCS + " [1-9]");
+            assertThat(node.fetch("/metrics")).containsPattern(SYNCS + " [1-9]");
         }
     }
 
@@ -49,7 +49,7 @@ final class FlagEffectsTest {
  * Every HTTP/2 client then queues further calls by itself.
  */
     @Test
-    void aClientIsToldHowManyStreamsItMayOpen() throws Exception {
+    void theStreamLimitIsAdvertisedToClients() throws Exception {
         try (var node = start(3, "--max-concurrent-streams=3");
                 var socket = new Socket(node.host(), 2379)) {
             socket.setSoTimeout(30_000);
@@ -84,7 +84,7 @@ final class FlagEffectsTest {
 
     @Test
     void onlyANodeWithAConfigFileLoadsTheParserOfYaml() throws Exception {
-        Thorough.only("it starts two processes");
+        ThoroughMode.only("it starts two processes");
         var node = new TestNode(folder, NETWORK, 6);
         var flags = node.flags(node.entry());
         var keys = flags.stream().map(it -> it.substring(2).replaceFirst("=", ": ")).toList();

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 final class FlagParserTest {
     @Test
-    void aFlagTakesOneOrTwoDashesAndItsValueAfterEqualsOrABlank() throws ConfigFailure {
+    void aFlagTakesOneOrTwoDashesAndItsValueAfterEqualsOrABlank() throws ConfigException {
         assertThat(value("name", "-name", "a")).isEqualTo("a");
         assertThat(value("name", "--name", "a")).isEqualTo("a");
         assertThat(value("name", "-name=a")).isEqualTo("a");
@@ -21,7 +21,7 @@ final class FlagParserTest {
     }
 
     @Test
-    void aTruthValueNeedsEquals() throws ConfigFailure {
+    void aBooleanValueNeedsEquals() throws ConfigException {
         assertThat(value("enable-v2", "--enable-v2")).isEqualTo("true");
         assertThat(value("enable-v2", "--enable-v2=F")).isEqualTo("F");
         assertThat(failure("--enable-v2", "false").getMessage())
@@ -52,8 +52,8 @@ final class FlagParserTest {
                 "--heartbeat-interval='5'|invalid value \"'5'\" for flag -heartbeat-interval: leave"
                         + " out the quotation marks, they count as part of the value (parse error)",
             })
-    void aBadFlagIsRefusedWithUsageAndExitCode2(String word, String message) {
-        var failure = failure(word);
+    void aBadFlagIsRefusedWithUsageAndExitCode2(String arg, String message) {
+        var failure = failure(arg);
         assertThat(failure).hasMessage(message);
         assertThat(failure.exitCode()).isEqualTo(2);
         assertThat(failure.showUsage()).isTrue();
@@ -61,8 +61,8 @@ final class FlagParserTest {
 
     @ParameterizedTest
     @CsvSource({"bogus, bogus", "-, -"})
-    void anExtraWordIsRefusedWithExitCode1(String word, String shown) {
-        var failure = failure("--name=a", word, "--name=b");
+    void anExtraArgumentIsRefusedWithExitCode1(String arg, String shown) {
+        var failure = failure("--name=a", arg, "--name=b");
         assertThat(failure)
                 .hasMessage(
                         "error verifying flags, '"
@@ -72,20 +72,20 @@ final class FlagParserTest {
     }
 
     @Test
-    void helpWinsOverWhatFollows() throws ConfigFailure {
+    void helpWinsOverWhatFollows() throws ConfigException {
         assertThat(FlagParser.parse(List.of("-h", "--bogus")).help()).isTrue();
         assertThat(FlagParser.parse(List.of("--help")).help()).isTrue();
     }
 
     @ParameterizedTest
     @MethodSource("everyFlag")
-    void everyDefaultIsAValueOfItsKind(Flag flag) {
-        assertThat(flag.kind().refusal(flag.defaultText())).isEmpty();
-        assertThat(Flags.ofVariable(flag.variable())).contains(flag);
+    void everyDefaultIsAValueOfItsKind(NodeFlag flag) {
+        assertThat(flag.kind().parseError(flag.defaultText())).isEmpty();
+        assertThat(NodeFlags.ofVariable(flag.variable())).contains(flag);
     }
 
-    static List<Flag> everyFlag() {
-        return List.copyOf(Flags.all());
+    static List<NodeFlag> everyFlag() {
+        return List.copyOf(NodeFlags.all());
     }
 
     @Test
@@ -114,16 +114,16 @@ final class FlagParserTest {
                 experimental-watch-progress-notify-interval experimental-warning-apply-duration
                 force-new-cluster debug log-package-levels config-file version
                 """;
-        var ours = Flags.all().stream().map(Flag::name).collect(Collectors.toSet());
+        var ours = NodeFlags.all().stream().map(NodeFlag::name).collect(Collectors.toSet());
         assertThat(ours).contains(etcds.strip().split("\\s+"));
     }
 
-    private static String value(String name, String... words) throws ConfigFailure {
-        var flag = Flags.find(name).orElseThrow();
-        return FlagParser.parse(List.of(words)).values().get(flag);
+    private static String value(String name, String... args) throws ConfigException {
+        var flag = NodeFlags.find(name).orElseThrow();
+        return FlagParser.parse(List.of(args)).values().get(flag);
     }
 
-    private static ConfigFailure failure(String... words) {
-        return catchThrowableOfType(ConfigFailure.class, () -> FlagParser.parse(List.of(words)));
+    private static ConfigException failure(String... args) {
+        return catchThrowableOfType(ConfigException.class, () -> FlagParser.parse(List.of(args)));
     }
 }

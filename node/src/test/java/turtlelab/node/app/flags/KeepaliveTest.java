@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.node.oracle.WholeNode;
+import turtlelab.node.oracle.InProcessNode;
 
 /**
  * Tests the gRPC keepalive flags with a raw HTTP/2 client, which can ping or stay silent as no library would.
@@ -46,14 +46,14 @@ class KeepaliveTest {
         /**
  * The payload of the next frame of this type; other frames are skipped.
  */
-        byte[] next(int type, boolean isAnswer) throws IOException {
+        byte[] next(int type, boolean isAck) throws IOException {
             var in = new DataInputStream(socket.getInputStream());
             while (true) {
                 int head = in.readInt();
                 int flags = in.readUnsignedByte();
                 in.readInt();
                 var body = in.readNBytes(head >>> 8);
-                if ((head & 0xff) == type && isAnswer == ((flags & ACK) != 0)) {
+                if ((head & 0xff) == type && isAck == ((flags & ACK) != 0)) {
                     return body;
                 }
             }
@@ -62,7 +62,7 @@ class KeepaliveTest {
         /**
  * Whether the connection closes, ignoring any frames before that.
  */
-        boolean ends() throws IOException {
+        boolean closes() throws IOException {
             try {
                 socket.getInputStream().readAllBytes();
                 return true;
@@ -78,8 +78,8 @@ class KeepaliveTest {
     }
 
     @Test
-    void whoPingsTooOftenIsSentAway() throws Exception {
-        try (var node = WholeNode.start(directory, "--grpc-keepalive-min-time=1h");
+    void aClientThatPingsTooOftenGetsGoaway() throws Exception {
+        try (var node = InProcessNode.start(directory, "--grpc-keepalive-min-time=1h");
                 var client = new Client(node.address())) {
             for (int i = 0; i < 4; i++) {
                 client.send(PING, 0, new byte[8]);
@@ -89,14 +89,14 @@ class KeepaliveTest {
             var reason = new byte[farewell.remaining() - 8];
             farewell.get(8, reason);
             assertThat(reason).asString(StandardCharsets.US_ASCII).isEqualTo("too_many_pings");
-            assertThat(client.ends()).isTrue();
+            assertThat(client.closes()).isTrue();
         }
     }
 
     @Test
-    void whoPingsAsOftenAsIsAllowedIsAnsweredAndASilentClientIsLetGo() throws Exception {
+    void allowedPingsAreAcknowledgedAndASilentClientIsDisconnected() throws Exception {
         try (var node =
-                        WholeNode.start(
+                        InProcessNode.start(
                                 directory,
                                 "--grpc-keepalive-min-time=1ns",
                                 "--grpc-keepalive-interval=50ms",
@@ -108,7 +108,7 @@ class KeepaliveTest {
             }
             client.send(PING, ACK, client.next(PING, false)); // gRPC pings at most every 10 s
             assertThat(client.next(PING, false)).as("who has answered is asked again").hasSize(8);
-            assertThat(client.ends()).isTrue();
+            assertThat(client.closes()).isTrue();
         }
     }
 }

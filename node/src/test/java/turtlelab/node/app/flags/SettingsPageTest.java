@@ -33,16 +33,16 @@ class SettingsPageTest {
     }
 
     private static String tables() {
-        return Flags.groups().stream().map(SettingsPageTest::table).collect(Collectors.joining());
+        return NodeFlags.groups().stream().map(SettingsPageTest::table).collect(Collectors.joining());
     }
 
-    private static String table(Flags.Group group) {
+    private static String table(NodeFlags.Group group) {
         var rows = group.flags().stream().map(SettingsPageTest::row).collect(Collectors.joining());
         return "\n## %s\n\n| flag | in the environment | default | |\n| --- | --- | --- | --- |\n%s"
                 .formatted(group.title(), rows);
     }
 
-    private static String row(Flag flag) {
+    private static String row(NodeFlag flag) {
         var standard = flag.defaultText().isEmpty() ? "" : "`" + flag.defaultText() + "`";
         return "| `--%s` | `%s` | %s | %s |\n"
                 .formatted(flag.name(), flag.variable(), standard, flag.help());

@@ -8,24 +8,24 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.auto.Chooser;
+import turtlelab.join.auto.MemberChooser;
 import turtlelab.node.app.NodeConfig;
 import turtlelab.node.app.auto.HostConfig;
 import turtlelab.node.app.auto.MgmtEnvironment;
-import turtlelab.node.app.flags.ConfigFailure;
+import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
+import turtlelab.node.app.flags.FlagSettings;
 
 /** mgmt's flags and variables, G1 to G9. */
 class AutoFlagsTest {
-    private static NodeConfig config(Map<String, String> environment, String... words)
-            throws ConfigFailure {
-        var line = FlagParser.parse(List.of(words)).values();
-        return NodeConfig.of(Settings.of(line, MgmtEnvironment.in(environment, line.keySet())));
+    private static NodeConfig config(Map<String, String> environment, String... args)
+            throws ConfigException {
+        var line = FlagParser.parse(List.of(args)).values();
+        return NodeConfig.of(FlagSettings.of(line, MgmtEnvironment.translate(environment, line.keySet())));
     }
 
-    private static HostConfig host(String... words) throws ConfigFailure {
-        return config(Map.of(), words).host().orElseThrow();
+    private static HostConfig host(String... args) throws ConfigException {
+        return config(Map.of(), args).host().orElseThrow();
     }
 
     @Test
@@ -81,7 +81,7 @@ class AutoFlagsTest {
     }
 
     @Test
-    void mgmtsVariablesCountUnlessAFlagSaysOtherwise() throws Exception {
+    void mgmtsVariablesApplyUnlessAFlagOverridesThem() throws Exception {
         var environment =
                 Map.of(
                         "MGMT_SEEDS", "127.0.0.1:1",
@@ -94,7 +94,7 @@ class AutoFlagsTest {
         assertThat(host.addresses().client()).containsExactly("http://127.0.0.1:2");
         assertThat(host.addresses().peer()).containsExactly("http://127.0.0.1:3");
         assertThat(host.idealSize()).isEqualTo(3);
-        assertThat(host.pace().chooser()).isEqualTo(Chooser.ZONE_SPREAD);
+        assertThat(host.policy().chooser()).isEqualTo(MemberChooser.ZONE_SPREAD);
     }
 
     @ParameterizedTest
@@ -117,9 +117,9 @@ class AutoFlagsTest {
                 "--server-urls=https://127.0.0.1:1|--server-urls https://127.0.0.1:1: automatic joining works over http:// only",
                 "--client-urls=127.0.0.1:5 --server-urls=127.0.0.1:5|both have http://127.0.0.1:5"
             })
-    void whatMakesNoSenseIsRefusedWithTheCure(String words, String refusal) {
-        assertThatThrownBy(() -> host(words.split(" ")))
-                .isInstanceOf(ConfigFailure.class)
+    void invalidFlagsAreRejectedWithTheFix(String args, String refusal) {
+        assertThatThrownBy(() -> host(args.split(" ")))
+                .isInstanceOf(ConfigException.class)
                 .hasMessageContaining(refusal);
     }
 

@@ -22,8 +22,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.join.auto.AutoKeys;
-import turtlelab.join.base.Thorough;
-import turtlelab.join.cluster.Member;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.join.cluster.RemoteMember;
 import turtlelab.node.app.TurtledProcess;
 
 /**
@@ -48,32 +48,32 @@ class AutomaticClusterTest {
     @Test
     @Execution(CONCURRENT)
     void aClusterFollowsTheSizeThatIsAskedFor() throws Exception {
-        try (var stage = new HostStage(folder, 140)) {
-            stage.host(1, "--ideal-cluster-size=1");
-            stage.becomes("h1");
+        try (var fixture = new TestHostCluster(folder, 140)) {
+            fixture.host(1, "--ideal-cluster-size=1");
+            fixture.awaitVoters("h1");
             for (int number = 2; number <= 5; number++) {
-                stage.host(number, stage.seeds());
+                fixture.host(number, fixture.seeds());
             }
-            var look = stage.look();
-            eventually("five offer", () -> look.board().volunteers().size() == 5);
-            assertThat(look.voters()).containsExactly("h1");
-            look.keys().put("colour", "red", 0);
+            var clusterProbe = fixture.probe();
+            eventually("five offer", () -> clusterProbe.state().volunteers().size() == 5);
+            assertThat(clusterProbe.voters()).containsExactly("h1");
+            clusterProbe.keys().put("colour", "red", 0);
 
-            stage.size("3");
-            stage.becomes("h1", "h2", "h3");
-            stage.size("5");
-            stage.becomes("h1", "h2", "h3", "h4", "h5");
-            stage.size("3");
-            stage.becomes("h1", "h2", "h3");
-            eventually("all offer still", () -> look.board().volunteers().size() == 5);
-            stage.size("5");
-            stage.becomes("h1", "h2", "h3", "h4", "h5"); // on the same ports and folders
+            fixture.size("3");
+            fixture.awaitVoters("h1", "h2", "h3");
+            fixture.size("5");
+            fixture.awaitVoters("h1", "h2", "h3", "h4", "h5");
+            fixture.size("3");
+            fixture.awaitVoters("h1", "h2", "h3");
+            eventually("all offer still", () -> clusterProbe.state().volunteers().size() == 5);
+            fixture.size("5");
+            fixture.awaitVoters("h1", "h2", "h3", "h4", "h5"); // on the same ports and folders
 
-            stage.leave(1); // the first host first: it is the leader, so it transfers leadership
-            stage.becomes("h2", "h3", "h4", "h5");
-            stage.leave(5); // and the last one
-            stage.becomes("h2", "h3", "h4");
-            assertThat(stage.look().keys().get("colour").orElseThrow().value()).isEqualTo("red");
+            fixture.leave(1); // the first host first: it is the leader, so it transfers leadership
+            fixture.awaitVoters("h2", "h3", "h4", "h5");
+            fixture.leave(5); // and the last one
+            fixture.awaitVoters("h2", "h3", "h4");
+            assertThat(fixture.probe().keys().get("colour").orElseThrow().value()).isEqualTo("red");
         }
     }
 
@@ -84,33 +84,33 @@ class AutomaticClusterTest {
     @Execution(CONCURRENT)
     void theSizeIsPutByTheRealEtcdctl() throws Exception {
         assumeTrue(Files.isExecutable(ETCDCTL), "skipped: no etcdctl (apt install etcd-client)");
-        try (var stage = new HostStage(folder, 141)) {
-            stage.host(1, "--ideal-cluster-size=1");
-            stage.host(2, stage.seeds());
-            stage.host(3, stage.seeds());
-            var look = stage.look();
-            eventually("three offer", () -> look.board().volunteers().size() == 3);
+        try (var fixture = new TestHostCluster(folder, 141)) {
+            fixture.host(1, "--ideal-cluster-size=1");
+            fixture.host(2, fixture.seeds());
+            fixture.host(3, fixture.seeds());
+            var clusterProbe = fixture.probe();
+            eventually("three offer", () -> clusterProbe.state().volunteers().size() == 3);
 
-            put(stage, "/_mgmt/idealClusterSize", "3");
-            stage.becomes("h1", "h2", "h3");
+            put(fixture, "/_mgmt/idealClusterSize", "3");
+            fixture.awaitVoters("h1", "h2", "h3");
             for (var nonsense : new String[] {"many", "0", "-1", "65539"}) {
-                put(stage, "/_mgmt/idealClusterSize", nonsense);
-                assertThat(look.board().size().complaint().orElseThrow())
+                put(fixture, "/_mgmt/idealClusterSize", nonsense);
+                assertThat(clusterProbe.state().size().error().orElseThrow())
                         .startsWith("/_mgmt/idealClusterSize: ")
                         .contains(nonsense, "use 1 to 65535");
-                assertThat(look.board().size().wanted()).isEqualTo(3);
+                assertThat(clusterProbe.state().size().wanted()).isEqualTo(3);
             }
-            assertThat(look.voters()).containsExactly("h1", "h2", "h3");
-            put(stage, "/_mgmt/chooser/dynamicsize/idealclustersize", "1");
-            stage.becomes("h1");
+            assertThat(clusterProbe.voters()).containsExactly("h1", "h2", "h3");
+            put(fixture, "/_mgmt/chooser/dynamicsize/idealclustersize", "1");
+            fixture.awaitVoters("h1");
         }
     }
 
-    private static void put(HostStage stage, String key, String value) throws Exception {
+    private static void put(TestHostCluster fixture, String key, String value) throws Exception {
         var builder =
                 new ProcessBuilder(
                                 ETCDCTL.toString(),
-                                "--endpoints=" + stage.client(1),
+                                "--endpoints=" + fixture.client(1),
                                 "--dial-timeout=20s",
                                 "--command-timeout=20s",
                                 "put",
@@ -121,9 +121,9 @@ class AutomaticClusterTest {
         builder.environment().put("ETCDCTL_API", "3");
         var process = builder.start();
         process.getOutputStream().close();
-        var said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        var output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
-        assertThat(said).isEqualTo("OK\n");
+        assertThat(output).isEqualTo("OK\n");
     }
 
     /** The original could not use a host twice: "bind: address already in use". */
@@ -131,15 +131,15 @@ class AutomaticClusterTest {
     @Order(2)
     @Execution(CONCURRENT)
     void aHostIsUsedAgainAndAgain() throws Exception {
-        try (var stage = new HostStage(folder, 142)) {
-            stage.host(1, "--ideal-cluster-size=1");
-            stage.becomes("h1");
-            stage.host(2, stage.seeds());
-            for (int cycle = 0; cycle < Thorough.times(3, 20); cycle++) {
-                stage.size("2");
-                stage.becomes("h1", "h2");
-                stage.size("1");
-                stage.becomes("h1");
+        try (var fixture = new TestHostCluster(folder, 142)) {
+            fixture.host(1, "--ideal-cluster-size=1");
+            fixture.awaitVoters("h1");
+            fixture.host(2, fixture.seeds());
+            for (int cycle = 0; cycle < ThoroughMode.times(3, 20); cycle++) {
+                fixture.size("2");
+                fixture.awaitVoters("h1", "h2");
+                fixture.size("1");
+                fixture.awaitVoters("h1");
             }
             try (var aside = Files.list(folder.resolve("h2"))) {
                 assertThat(aside.filter(it -> it.getFileName().toString().startsWith("removed-")))
@@ -151,39 +151,39 @@ class AutomaticClusterTest {
     @Test
     @Execution(CONCURRENT)
     void aHostWhoseLeaseIsGoneOffersItselfAgain() throws Exception {
-        try (var stage = new HostStage(folder, 146)) {
-            stage.host(1, "--ideal-cluster-size=1");
-            var look = stage.look();
-            eventually("h1 offers", () -> look.offers("h1"));
-            var leases = look.keys().cluster().call("/v3/lease/leases", Map.of());
-            look.keys().revoke(leases.at("/leases/0/ID").asLong());
-            eventually("h1 offers again", () -> look.offers("h1"));
+        try (var fixture = new TestHostCluster(folder, 146)) {
+            fixture.host(1, "--ideal-cluster-size=1");
+            var clusterProbe = fixture.probe();
+            eventually("h1 offers", () -> clusterProbe.offers("h1"));
+            var leases = clusterProbe.keys().cluster().call("/v3/lease/leases", Map.of());
+            clusterProbe.keys().revoke(leases.at("/leases/0/ID").asLong());
+            eventually("h1 offers again", () -> clusterProbe.offers("h1"));
         }
     }
 
     /** G7, G8, G10. */
     @Test
     @Execution(CONCURRENT)
-    void whoseNameOrAddressIsTakenEndsAtOnceAndAClientNeverServes() throws Exception {
-        try (var stage = new HostStage(folder, 143)) {
-            stage.host(1, "--ideal-cluster-size=2");
-            stage.becomes("h1");
-            var intruder = stage.intruder(1); // bootstraps on the same ports
-            eventually("h1 offers", () -> stage.look().offers("h1"));
-            var other = stage.host(9, stage.seeds(), "--hostname=h1");
-            assertThat(other.end().get(20, TimeUnit.SECONDS).orElseThrow())
+    void aHostWithATakenNameOrAddressExitsAndAClientNeverServes() throws Exception {
+        try (var fixture = new TestHostCluster(folder, 143)) {
+            fixture.host(1, "--ideal-cluster-size=2");
+            fixture.awaitVoters("h1");
+            var intruder = fixture.conflictingProcess(1); // bootstraps on the same ports
+            eventually("h1 offers", () -> fixture.probe().offers("h1"));
+            var other = fixture.host(9, fixture.seeds(), "--hostname=h1");
+            assertThat(other.result().get(20, TimeUnit.SECONDS).orElseThrow())
                     .hasMessage(
                             "the name h1 is in use by another host of this cluster: give each its"
                                     + " own --hostname");
-            var client = stage.host(8, stage.seeds(), "--no-server");
-            var keys = stage.look().keys();
+            var client = fixture.host(8, fixture.seeds(), "--no-server");
+            var keys = fixture.probe().keys();
             eventually("h8 is there", () -> keys.get(AutoKeys.NAME + "h8").isPresent());
-            assertThat(stage.look().offers("h8")).isFalse();
-            assertThat(client.end()).isNotDone();
+            assertThat(fixture.probe().offers("h8")).isFalse();
+            assertThat(client.result()).isNotDone();
 
             assertThat(intruder.exitWithin(20)).isEqualTo(1);
             assertThat(intruder.output()).contains("127.8.143.1:23").contains("in use");
-            assertThat(stage.look().voters()).containsExactly("h1");
+            assertThat(fixture.probe().voters()).containsExactly("h1");
         }
     }
 
@@ -192,7 +192,7 @@ class AutomaticClusterTest {
  */
     @Test
     @Execution(CONCURRENT)
-    void aLoopbackAddressIsNotToldToMembersElsewhere() throws Exception {
+    void aLoopbackAddressIsNotAdvertisedToRemoteMembers() throws Exception {
         var answers =
                 Map.of(
                         "/v3/cluster/member/list",
@@ -212,9 +212,9 @@ class AutomaticClusterTest {
                     }
                 });
         far.start();
-        try (var stage = new HostStage(folder, 144)) {
-            var host = stage.host(1, "--seeds=127.8.144.9:2379");
-            assertThat(host.end().get(20, TimeUnit.SECONDS).orElseThrow())
+        try (var fixture = new TestHostCluster(folder, 144)) {
+            var host = fixture.host(1, "--seeds=127.8.144.9:2379");
+            assertThat(host.result().get(20, TimeUnit.SECONDS).orElseThrow())
                     .hasMessageContaining(
                             "cannot advertise loopback URL http://127.8.144.1:2380")
                     .hasMessageContaining("set --server-urls to a routable address");
@@ -249,39 +249,39 @@ class AutomaticClusterTest {
     @Test
     @Order(3)
     @Execution(CONCURRENT)
-    void aNewcomerThatIsKilledInAnyPhaseIsTakenBack() throws Exception {
-        try (var stage = new HostStage(folder, 145)) {
-            stage.host(1, "--ideal-cluster-size=2", DEAD_SOON);
-            stage.host(2, stage.seeds(), DEAD_SOON);
-            stage.becomes("h1", "h2");
-            var look = stage.look();
+    void aJoinIsRolledBackIfItsHostIsKilledInAnyPhase() throws Exception {
+        try (var fixture = new TestHostCluster(folder, 145)) {
+            fixture.host(1, "--ideal-cluster-size=2", DEAD_SOON);
+            fixture.host(2, fixture.seeds(), DEAD_SOON);
+            fixture.awaitVoters("h1", "h2");
+            var clusterProbe = fixture.probe();
             var phases = List.of(Phase.NOMINATED, Phase.JOINING, Phase.PROMOTED);
-            int tried = Thorough.times(1, phases.size());
+            int tried = ThoroughMode.times(1, phases.size());
             for (int number = 3; number < 3 + tried; number++) {
                 var phase = phases.get(number - 3);
                 var name = "h" + number;
-                var victim = stage.process(number, stage.seeds(), SHORT_LEASE);
-                eventually(name + " offers", () -> look.offers(name));
+                var victim = fixture.process(number, fixture.seeds(), SHORT_LEASE);
+                eventually(name + " offers", () -> clusterProbe.offers(name));
                 if (phase == Phase.NOMINATED) {
                     victim.pause(); // so it cannot start
                 }
-                stage.size("3");
-                eventually("nominated", () -> look.members().size() == 3);
+                fixture.size("3");
+                eventually("nominated", () -> clusterProbe.members().size() == 3);
                 if (phase == Phase.JOINING) {
-                    look.keys().put(AutoKeys.PAUSED, "so it gets no vote", 0);
-                    eventually("started", () -> look.learners().equals(List.of(name)));
+                    clusterProbe.keys().put(AutoKeys.PAUSED, "so it gets no vote", 0);
+                    eventually("started", () -> clusterProbe.learners().equals(List.of(name)));
                 }
                 if (phase == Phase.PROMOTED) {
-                    eventually("promoted", () -> look.voters().contains(name));
+                    eventually("promoted", () -> clusterProbe.voters().contains(name));
                 }
                 victim.kill();
-                look.keys().put("killed", name, 0); // the cluster keeps committing throughout
-                look.keys().delete(AutoKeys.PAUSED);
-                stage.becomes("h1", "h2");
-                eventually("left alone", () -> look.board().marks().penalised().contains(name));
-                stage.size("2");
+                clusterProbe.keys().put("killed", name, 0); // the cluster keeps committing throughout
+                clusterProbe.keys().delete(AutoKeys.PAUSED);
+                fixture.awaitVoters("h1", "h2");
+                eventually("left alone", () -> clusterProbe.state().flags().penalised().contains(name));
+                fixture.size("2");
             }
-            assertThat(look.keys().get("killed").orElseThrow().value())
+            assertThat(clusterProbe.keys().get("killed").orElseThrow().value())
                     .isEqualTo("h" + (2 + tried));
         }
     }
@@ -291,7 +291,7 @@ class AutomaticClusterTest {
  */
     static List<Phase> phases() {
         var all = List.of(Phase.values());
-        return all.subList(all.size() - Thorough.times(1, all.size()), all.size());
+        return all.subList(all.size() - ThoroughMode.times(1, all.size()), all.size());
     }
 
     /**
@@ -301,57 +301,57 @@ class AutomaticClusterTest {
     @MethodSource("phases")
     @Order(1)
     @Execution(CONCURRENT)
-    void aLeaderThatIsKilledInAnyPhaseHasAnHeirThatCarriesOn(Phase phase) throws Exception {
-        var gate = new Gate();
-        try (var stage = new HostStage(folder, 150 + List.of(Phase.values()).indexOf(phase))) {
-            var leader = stage.process(1, "--ideal-cluster-size=3", SHORT_LEASE);
-            stage.host(2, stage.seeds(), DEAD_SOON);
-            stage.host(3, stage.seeds(), DEAD_SOON);
-            stage.becomes("h1", "h2", "h3");
-            stage.host(4, gate::before, stage.seeds(), DEAD_SOON);
-            var look = stage.look();
-            eventually("h4 offers", () -> look.offers("h4"));
+    void aLeaderKilledInAnyPhaseHasASuccessorThatContinues(Phase phase) throws Exception {
+        var startBarrier = new StartBarrier();
+        try (var fixture = new TestHostCluster(folder, 150 + List.of(Phase.values()).indexOf(phase))) {
+            var leader = fixture.process(1, "--ideal-cluster-size=3", SHORT_LEASE);
+            fixture.host(2, fixture.seeds(), DEAD_SOON);
+            fixture.host(3, fixture.seeds(), DEAD_SOON);
+            fixture.awaitVoters("h1", "h2", "h3");
+            fixture.host(4, startBarrier::wrap, fixture.seeds(), DEAD_SOON);
+            var clusterProbe = fixture.probe();
+            eventually("h4 offers", () -> clusterProbe.offers("h4"));
 
-            advance(stage, gate, phase);
-            look.keys().put("killed", phase.name(), 0);
+            advance(fixture, startBarrier, phase);
+            clusterProbe.keys().put("killed", phase.name(), 0);
             leader.kill();
-            gate.open();
-            eventually("somebody leads", () -> look.keys().get("killed").isPresent());
-            look.keys().delete(AutoKeys.PAUSED);
-            stage.becomes("h2", "h3", "h4");
-            eventually("left alone", () -> look.board().marks().penalised().contains("h1"));
-            assertThat(look.keys().get("killed").orElseThrow().value()).isEqualTo(phase.name());
+            startBarrier.open();
+            eventually("somebody leads", () -> clusterProbe.keys().get("killed").isPresent());
+            clusterProbe.keys().delete(AutoKeys.PAUSED);
+            fixture.awaitVoters("h2", "h3", "h4");
+            eventually("left alone", () -> clusterProbe.state().flags().penalised().contains("h1"));
+            assertThat(clusterProbe.keys().get("killed").orElseThrow().value()).isEqualTo(phase.name());
 
-            var back = stage.process(1, SHORT_LEASE);
-            eventually("h1 offers", () -> look.offers("h1"));
-            assertThat(look.voters()).containsExactly("h2", "h3", "h4");
+            var back = fixture.process(1, SHORT_LEASE);
+            eventually("h1 offers", () -> clusterProbe.offers("h1"));
+            assertThat(clusterProbe.voters()).containsExactly("h2", "h3", "h4");
             back.kill(); // G16: while it waits
-            eventually("h1 is gone", () -> !look.offers("h1"));
-            assertThat(look.voters()).containsExactly("h2", "h3", "h4");
+            eventually("h1 is gone", () -> !clusterProbe.offers("h1"));
+            assertThat(clusterProbe.voters()).containsExactly("h2", "h3", "h4");
         }
     }
 
     /**
  * Makes the leader add the fourth host, up to this phase.
  */
-    private static void advance(HostStage stage, Gate gate, Phase phase) throws Exception {
-        var look = stage.look();
-        gate.shut();
-        stage.size("4");
-        eventually("nominated", () -> look.learners().equals(List.of("")));
+    private static void advance(TestHostCluster fixture, StartBarrier startBarrier, Phase phase) throws Exception {
+        var clusterProbe = fixture.probe();
+        startBarrier.block();
+        fixture.size("4");
+        eventually("nominated", () -> clusterProbe.learners().equals(List.of("")));
         if (phase == Phase.JOINING) {
-            look.keys().put(AutoKeys.PAUSED, "so it gets no vote", 0);
+            clusterProbe.keys().put(AutoKeys.PAUSED, "so it gets no vote", 0);
         }
         if (phase != Phase.NOMINATED) {
-            gate.open();
-            eventually("started", () -> look.members().stream().allMatch(Member::started));
+            startBarrier.open();
+            eventually("started", () -> clusterProbe.members().stream().allMatch(RemoteMember::started));
         }
         if (phase == Phase.PROMOTED || phase == Phase.LET_GO) {
-            eventually("promoted", () -> look.voters().size() == 4);
+            eventually("promoted", () -> clusterProbe.voters().size() == 4);
         }
         if (phase == Phase.LET_GO) {
-            stage.size("3");
-            eventually("let go", () -> look.voters().size() == 3);
+            fixture.size("3");
+            eventually("let go", () -> clusterProbe.voters().size() == 3);
         }
     }
 
@@ -361,30 +361,30 @@ class AutomaticClusterTest {
     @Test
     @Execution(CONCURRENT)
     void allThatAreKilledAtOnceComeBackWithTheirData() throws Exception {
-        Thorough.only("the next test once more, with processes");
-        try (var stage = new HostStage(folder, 149)) {
+        ThoroughMode.only("the next test once more, with processes");
+        try (var fixture = new TestHostCluster(folder, 149)) {
             var all =
                     List.of(
-                            stage.process(1, "--ideal-cluster-size=3"),
-                            stage.process(2, stage.seeds()),
-                            stage.process(3, stage.seeds()));
-            stage.becomes("h1", "h2", "h3");
-            var look = stage.look();
-            look.keys().put("colour", "red", 0);
-            var before = look.members();
+                            fixture.process(1, "--ideal-cluster-size=3"),
+                            fixture.process(2, fixture.seeds()),
+                            fixture.process(3, fixture.seeds()));
+            fixture.awaitVoters("h1", "h2", "h3");
+            var clusterProbe = fixture.probe();
+            clusterProbe.keys().put("colour", "red", 0);
+            var before = clusterProbe.members();
             all.forEach(TurtledProcess::kill);
             for (var killed : all) {
                 killed.exitWithin(20);
             }
 
             for (int number = 1; number <= 3; number++) {
-                stage.host(number); // without seeds
+                fixture.host(number); // without seeds
             }
-            eventually("red", () -> look.keys().get("colour").isPresent());
-            assertThat(look.keys().get("colour").orElseThrow().value()).isEqualTo("red");
-            assertThat(look.members()).isEqualTo(before);
-            eventually("all offer", () -> look.board().volunteers().size() == 3);
-            look.keys().put("colour", "blue", 0);
+            eventually("red", () -> clusterProbe.keys().get("colour").isPresent());
+            assertThat(clusterProbe.keys().get("colour").orElseThrow().value()).isEqualTo("red");
+            assertThat(clusterProbe.members()).isEqualTo(before);
+            eventually("all offer", () -> clusterProbe.state().volunteers().size() == 3);
+            clusterProbe.keys().put("colour", "blue", 0);
         }
     }
 
@@ -394,31 +394,31 @@ class AutomaticClusterTest {
     @Test
     @Execution(CONCURRENT)
     void aWholeClusterThatHasStoppedComesBackWithItsData() throws Exception {
-        try (var stage = new HostStage(folder, 147)) {
-            start(stage, "--ideal-cluster-size=3");
-            var look = stage.look();
-            eventually("three members", () -> look.voters().size() == 3);
-            look.keys().put("colour", "red", 0);
-            var before = look.members();
-            stage.abandonAll();
+        try (var fixture = new TestHostCluster(folder, 147)) {
+            start(fixture, "--ideal-cluster-size=3");
+            var clusterProbe = fixture.probe();
+            eventually("three members", () -> clusterProbe.voters().size() == 3);
+            clusterProbe.keys().put("colour", "red", 0);
+            var before = clusterProbe.members();
+            fixture.abandonAll();
 
-            start(stage); // each with its own data, and the first one without seeds
-            eventually("red", () -> look.keys().get("colour").isPresent());
-            assertThat(look.members()).isEqualTo(before);
-            eventually("four offer", () -> look.board().volunteers().size() == 4);
-            stage.leaveAll(); // each is removed, and the last one keeps all the data
+            start(fixture); // each with its own data, and the first one without seeds
+            eventually("red", () -> clusterProbe.keys().get("colour").isPresent());
+            assertThat(clusterProbe.members()).isEqualTo(before);
+            eventually("four offer", () -> clusterProbe.state().volunteers().size() == 4);
+            fixture.leaveAll(); // each is removed, and the last one keeps all the data
 
-            start(stage);
-            eventually("three members", () -> look.voters().size() == 3);
-            assertThat(look.keys().get("colour").orElseThrow().value()).isEqualTo("red");
-            assertThat(look.board().size().wanted()).isEqualTo(3);
+            start(fixture);
+            eventually("three members", () -> clusterProbe.voters().size() == 3);
+            assertThat(clusterProbe.keys().get("colour").orElseThrow().value()).isEqualTo("red");
+            assertThat(clusterProbe.state().size().wanted()).isEqualTo(3);
         }
     }
 
-    private static void start(HostStage stage, String... first) throws Exception {
+    private static void start(TestHostCluster fixture, String... first) throws Exception {
         for (int number = 4; number > 1; number--) {
-            stage.host(number, stage.seeds());
+            fixture.host(number, fixture.seeds());
         }
-        stage.host(1, first);
+        fixture.host(1, first);
     }
 }

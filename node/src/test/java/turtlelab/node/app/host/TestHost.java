@@ -8,22 +8,22 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 import turtlelab.node.app.NodeConfig;
-import turtlelab.node.app.auto.Host;
-import turtlelab.node.app.auto.Servers;
+import turtlelab.node.app.auto.AutoClusterHost;
+import turtlelab.node.app.auto.ServerLauncher;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
-import turtlelab.node.base.Time;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.base.TimeSource;
 
 /** A host of an automatic cluster in this JVM, on an address of its own and with short waits. */
 final class TestHost implements AutoCloseable {
     private static final int INTERRUPTS = 6;
-    private static final Duration ENDING = Duration.ofSeconds(10);
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
 
-    private final Host host;
+    private final AutoClusterHost host;
     private final Thread thread;
-    private final CompletableFuture<Optional<Exception>> end = new CompletableFuture<>();
+    private final CompletableFuture<Optional<Exception>> result = new CompletableFuture<>();
 
-    private TestHost(String name, Host host) {
+    private TestHost(String name, AutoClusterHost host) {
         this.host = host;
         this.thread = Thread.ofPlatform().daemon().name(name).unstarted(this::run);
     }
@@ -35,7 +35,7 @@ final class TestHost implements AutoCloseable {
     /**
  * The arguments for host {@code hN}.
  */
-    static List<String> words(Path folder, int network, int number) {
+    static List<String> args(Path folder, int network, int number) {
         var address = address(network, number);
         return List.of(
                 "--hostname=h" + number,
@@ -52,10 +52,10 @@ final class TestHost implements AutoCloseable {
     /**
  * Starts a host, with a wrapper around its launcher.
  */
-    static TestHost start(List<String> words, UnaryOperator<Servers> between) throws Exception {
-        var config = NodeConfig.of(Settings.of(FlagParser.parse(words).values(), Map.of()));
-        var servers = between.apply(new NodeServers(config, Time.SYSTEM));
-        var host = new TestHost(config.name(), Host.of(config.host().orElseThrow(), servers));
+    static TestHost start(List<String> args, UnaryOperator<ServerLauncher> wrapper) throws Exception {
+        var config = NodeConfig.of(FlagSettings.of(FlagParser.parse(args).values(), Map.of()));
+        var serverLauncher = wrapper.apply(new EmbeddedNodeLauncher(config, TimeSource.SYSTEM));
+        var host = new TestHost(config.name(), AutoClusterHost.of(config.host().orElseThrow(), serverLauncher));
         host.thread.start();
         return host;
     }
@@ -63,17 +63,17 @@ final class TestHost implements AutoCloseable {
     private void run() {
         try {
             host.run(() -> {});
-            end.complete(Optional.empty());
+            result.complete(Optional.empty());
         } catch (Exception e) {
-            end.complete(Optional.of(e));
+            result.complete(Optional.of(e));
         }
     }
 
     /**
  * Its failure; empty after a graceful stop.
  */
-    CompletableFuture<Optional<Exception>> end() {
-        return end;
+    CompletableFuture<Optional<Exception>> result() {
+        return result;
     }
 
     /**
@@ -82,7 +82,7 @@ final class TestHost implements AutoCloseable {
     void abandon() throws InterruptedException {
         for (int i = 0; i < INTERRUPTS; i++) {
             thread.interrupt();
-            if (thread.join(ENDING)) return;
+            if (thread.join(STOP_TIMEOUT)) return;
         }
         throw new AssertionError(thread.getName() + " does not end");
     }

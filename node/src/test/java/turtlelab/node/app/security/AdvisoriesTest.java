@@ -3,9 +3,9 @@ package turtlelab.node.app.security;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.app.security.Visitor.DENIED;
-import static turtlelab.node.app.security.Visitor.INVALID;
-import static turtlelab.node.app.security.Visitor.NOBODY;
+import static turtlelab.node.app.security.AuthTestClient.DENIED;
+import static turtlelab.node.app.security.AuthTestClient.INVALID;
+import static turtlelab.node.app.security.AuthTestClient.NO_USER;
 import static turtlelab.node.base.Eventually.eventually;
 
 import io.etcd.jetcd.ByteSequence;
@@ -29,26 +29,26 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.join.base.Http;
+import turtlelab.join.base.SimpleHttp;
 import turtlelab.node.app.TestNode;
 
 /**
  * Regression tests for etcd's past authorization vulnerabilities, and related cases.
  */
 class AdvisoriesTest {
-    private static Secured lab;
+    private static TlsClusterFixture lab;
     private static TestNode node;
-    private static Visitor nobody;
-    private Visitor root;
-    private Visitor alice;
+    private static AuthTestClient nobody;
+    private AuthTestClient root;
+    private AuthTestClient alice;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
-        lab = new Secured(folder, 121);
+        lab = new TlsClusterFixture(folder, 121);
         node = lab.node(1);
         lab.start(node, "");
-        nobody = Secured.plain(node);
-        nobody.setsUp();
+        nobody = TlsClusterFixture.plain(node);
+        nobody.setUpAuth();
     }
 
     @BeforeEach
@@ -65,17 +65,17 @@ class AdvisoriesTest {
     @ParameterizedTest
     @ValueSource(strings = {"NOSPACE", "CORRUPT"})
     @DisplayName("etcd 22386")
-    void anAlarmDropsNoGuardNorDoesARestart(String kind) throws Exception {
-        root.does("maintenance/alarm", "{'action':'ACTIVATE','memberID':1,'alarm':'" + kind + "'}");
+    void neitherAnAlarmNorARestartBypassesAuthorization(String kind) throws Exception {
+        root.postOk("maintenance/alarm", "{'action':'ACTIVATE','memberID':1,'alarm':'" + kind + "'}");
         for (int i = 0; i < 2; i++) {
-            assertThat(alice.asks("kv/deleterange", "{'key':<secret>}")).contains(DENIED);
-            assertThat(alice.asks("auth/disable", "{}")).contains(DENIED);
+            assertThat(alice.post("kv/deleterange", "{'key':<secret>}")).contains(DENIED);
+            assertThat(alice.post("auth/disable", "{}")).contains(DENIED);
             node.close();
             lab.start(node, "");
-            eventually(() -> nobody.gets("/health?exclude=" + kind).contains("true"));
+            eventually(() -> nobody.get("/health?exclude=" + kind).contains("true"));
             logIn();
         }
-        root.does(
+        root.postOk(
                 "maintenance/alarm", "{'action':'DEACTIVATE','memberID':1,'alarm':'" + kind + "'}");
     }
 
@@ -89,22 +89,22 @@ class AdvisoriesTest {
                 "{'success':[{'request_put':{'key':<log/1>,'prev_kv':true}}]}",
                 "{'success':[{'request_put':{'key':<app/1>,'lease':7}}]}"
             })
-    void anOperationIsJudgedAtEveryDepthAsIfItCameAlone(String innermost) throws IOException {
+    void aNestedOperationIsAuthorizedLikeATopLevelOne(String innermost) throws IOException {
         var txn = innermost;
         for (int depth = 0; depth < 4; depth++) {
-            assertThat(alice.asks("kv/txn", txn)).contains(DENIED);
+            assertThat(alice.post("kv/txn", txn)).contains(DENIED);
             txn = "{'success':[{'request_txn':" + txn + "}]}";
         }
     }
 
     @Test
     @DisplayName("CVE-2026-73499")
-    void oneKeyGivesNoWatchOnAllBehindIt() throws Exception {
+    void permissionForOneKeyAllowsNoOpenEndedWatch() throws Exception {
         var request = "{'create_request':{'key':<one>,'range_end':'AA=='}}";
         assertThat(
                         List.of(
-                                alice.calls(WatchGrpc.getWatchMethod(), request),
-                                alice.asks("watch", request),
+                                alice.call(WatchGrpc.getWatchMethod(), request),
+                                alice.post("watch", request),
                                 bySocket(request)))
                 .allMatch(it -> it.contains(DENIED));
         assertThat(bySocket("{'create_request':{'key':<one>}}"))
@@ -132,7 +132,7 @@ class AdvisoriesTest {
                     .subprotocols("Bearer", alice.token())
                     .buildAsync(URI.create("wss://" + node.host() + ":2379/v3/watch"), listener)
                     .get()
-                    .sendText(Visitor.json(request), true)
+                    .sendText(AuthTestClient.json(request), true)
                     .get();
             return answer.get(1, TimeUnit.MINUTES);
         } finally {
@@ -142,26 +142,26 @@ class AdvisoriesTest {
 
     @Test
     @DisplayName("CVE-2023-32082")
-    void aLeaseNeitherTellsNorEndsTheKeysOfOthers() throws Exception {
-        assertThat(alice.asks("lease/timetolive", "{'ID':7,'keys':true}")).contains(DENIED);
-        assertThat(alice.asks("lease/revoke", "{'ID':7}")).contains(DENIED);
+    void aLeaseNeitherRevealsNorDeletesTheKeysOfOthers() throws Exception {
+        assertThat(alice.post("lease/timetolive", "{'ID':7,'keys':true}")).contains(DENIED);
+        assertThat(alice.post("lease/revoke", "{'ID':7}")).contains(DENIED);
     }
 
     @Test
     @DisplayName("RoleGrantPermission without perm")
     void aMissingPermissionIsRefused() throws Exception {
-        assertThat(root.asks("auth/role/grant", "{'name':'alice'}"))
+        assertThat(root.post("auth/role/grant", "{'name':'alice'}"))
                 .contains("permission not given");
     }
 
     @Test
     @DisplayName("a token of the far future")
-    void anInventedTokenIsAnsweredAndNeverBecomesAnEntry() throws Exception {
+    void aForgedTokenIsRejectedAndNeverBecomesAnEntry() throws Exception {
         long before = node.node().replica().status().lastIndex();
         for (int i = 0; i < 1000; i++) {
             assertThat(
                             nobody.with("aaaaaaaaaaaaaaaa." + (i % 2 == 0 ? 99_999_999 : 9999))
-                                    .asks("kv/put", "{'key':<a>}"))
+                                    .post("kv/put", "{'key':<a>}"))
                     .contains(INVALID);
         }
         assertThat(node.node().replica().status().lastIndex()).isLessThan(before + 100);
@@ -171,38 +171,38 @@ class AdvisoriesTest {
     @DisplayName("CVE-2018-16886")
     void theGatewayTakesNoCommonNameNotEvenTheNodesOwn() throws Exception {
         var request = "{'key':<secret>}";
-        var named = Secured.visitor(node, lab.authority.issue("root"));
-        var nameless = Secured.visitor(node, lab.authority.issue(""));
-        assertThat(named.calls(KVGrpc.getRangeMethod(), request)).contains("kvs");
-        assertThat(named.with("bad").calls(KVGrpc.getRangeMethod(), request)).contains(INVALID);
-        assertThat(named.asks("kv/range", request)).startsWith("CommonName of client");
-        assertThat(nameless.calls(KVGrpc.getRangeMethod(), request)).contains(DENIED);
-        assertThat(nameless.asks("kv/range", request)).contains(NOBODY);
-        assertThat(nameless.with(root.token()).asks("kv/range", request)).contains("kvs");
+        var named = TlsClusterFixture.client(node, lab.authority.issue("root"));
+        var nameless = TlsClusterFixture.client(node, lab.authority.issue(""));
+        assertThat(named.call(KVGrpc.getRangeMethod(), request)).contains("kvs");
+        assertThat(named.with("bad").call(KVGrpc.getRangeMethod(), request)).contains(INVALID);
+        assertThat(named.post("kv/range", request)).startsWith("CommonName of client");
+        assertThat(nameless.call(KVGrpc.getRangeMethod(), request)).contains(DENIED);
+        assertThat(nameless.post("kv/range", request)).contains(NO_USER);
+        assertThat(nameless.with(root.token()).post("kv/range", request)).contains("kvs");
     }
 
     @Test
-    void aNewPasswordEndsTheTokensOfItsUserAlone() throws Exception {
-        root.does("auth/user/changepw", "{'name':'alice','password':'password-of-alice'}");
-        assertThat(alice.asks("kv/put", "{'key':<app/1>}")).contains(INVALID);
-        root.does("kv/put", "{'key':<app/1>}");
+    void aNewPasswordInvalidatesOnlyThatUsersTokens() throws Exception {
+        root.postOk("auth/user/changepw", "{'name':'alice','password':'password-of-alice'}");
+        assertThat(alice.post("kv/put", "{'key':<app/1>}")).contains(INVALID);
+        root.postOk("kv/put", "{'key':<app/1>}");
     }
 
     @Test
     void aUserWithoutPasswordCannotLogInByAnEmptyOne() throws Exception {
-        root.does("auth/user/add", "{'name':'carl','options':{'no_password':true}}");
-        assertThat(nobody.asks("auth/authenticate", "{'name':'carl'}"))
+        root.postOk("auth/user/add", "{'name':'carl','options':{'no_password':true}}");
+        assertThat(nobody.post("auth/authenticate", "{'name':'carl'}"))
                 .contains("no password user");
     }
 
     @Test
-    void whoWatchedBeforeAuthenticationBeganHearsNothingBehindIt() throws Exception {
-        root.does("auth/disable", "{}");
-        try (var lines = nobody.listens("watch", "{'create_request':{'key':<new>}}")) {
+    void aWatchFromBeforeAuthWasEnabledGetsNoLaterEvents() throws Exception {
+        root.postOk("auth/disable", "{}");
+        try (var lines = nobody.openStream("watch", "{'create_request':{'key':<new>}}")) {
             assertThat(lines.readLine()).contains("created");
-            nobody.does("auth/enable", "{}");
-            assertThat(root.asks("kv/put", "{'key':<new>}")).contains(INVALID);
-            nobody.as("root").does("kv/put", "{'key':<new>}");
+            nobody.postOk("auth/enable", "{}");
+            assertThat(root.post("kv/put", "{'key':<new>}")).contains(INVALID);
+            nobody.as("root").postOk("kv/put", "{'key':<new>}");
             assertThat(lines.readLine()).contains("authentication was enabled");
         }
     }
@@ -210,28 +210,28 @@ class AdvisoriesTest {
     @Test
     void version2ChangesNoMembers() throws Exception {
         assertThat(
-                        Http.send(
-                                        Http.Request.delete(node.clientUrl() + "/v2/members/1"),
-                                        Visitor.LIMIT)
+                        SimpleHttp.send(
+                                        SimpleHttp.Request.delete(node.clientUrl() + "/v2/members/1"),
+                                        AuthTestClient.TIMEOUT)
                                 .body())
-                .contains(NOBODY);
+                .contains(NO_USER);
     }
 
     @Test
-    void jetcdComesInByCertificateAndPassword() throws Exception {
+    void jetcdAuthenticatesByCertificateAndPassword() throws Exception {
         var tls = lab.authority.issue("").read();
         var ssl =
                 GrpcSslContexts.forClient()
-                        .keyManager(tls.keys()[0])
-                        .trustManager(tls.trust())
+                        .keyManager(tls.keyManagers()[0])
+                        .trustManager(tls.trustManager())
                         .build();
         try (var client =
                 Client.builder()
-                        .endpoints(Secured.url(node, 2379))
+                        .endpoints(TlsClusterFixture.url(node, 2379))
                         .authority(node.host())
                         .sslContext(ssl)
                         .user(ByteSequence.from("alice", UTF_8))
-                        .password(ByteSequence.from(Visitor.password("alice"), UTF_8))
+                        .password(ByteSequence.from(AuthTestClient.password("alice"), UTF_8))
                         .build()) {
             var keys = client.getKVClient();
             keys.put(ByteSequence.from("app/j", UTF_8), ByteSequence.EMPTY)

@@ -11,7 +11,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.auth.Passwords;
+import turtlelab.node.auth.PasswordHasher;
 
 /** The field {@code hashedPassword} of etcd 3.5 never leaves an account with an empty password. */
 class HashedPasswordTest {
@@ -19,7 +19,7 @@ class HashedPasswordTest {
 
     @Test
     void aBcryptHashSetsThePasswordAndAnyOtherValueIsRejected() throws Exception {
-        var hash = base64(new Passwords(new SecureRandom(), 4).hash("secret"));
+        var hash = base64(new PasswordHasher(new SecureRandom(), 4).hash("secret"));
         try (var node = new TestNode(directory, 172, 1)) {
             node.start(node.entry(), "--bcrypt-cost=4");
             eventually(node::healthy);

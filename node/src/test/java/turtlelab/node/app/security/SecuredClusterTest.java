@@ -2,8 +2,8 @@ package turtlelab.node.app.security;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.app.security.Visitor.DENIED;
-import static turtlelab.node.app.security.Visitor.NOBODY;
+import static turtlelab.node.app.security.AuthTestClient.DENIED;
+import static turtlelab.node.app.security.AuthTestClient.NO_USER;
 import static turtlelab.node.base.Eventually.eventually;
 
 import io.etcd.jetcd.api.AuthGrpc;
@@ -28,24 +28,24 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import turtlelab.join.base.Http;
+import turtlelab.join.base.SimpleHttp;
 import turtlelab.join.base.Json;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.app.TurtledProcess;
-import turtlelab.node.app.flags.ConfigFailure;
+import turtlelab.node.app.flags.ConfigException;
 
 /**
  * Security tests that need several members, a fresh start, or their own flags.
  */
 class SecuredClusterTest {
     @TempDir Path folder;
-    private Secured lab;
+    private TlsClusterFixture lab;
     private TestNode first;
 
     @BeforeEach
-    void plan() {
-        lab = new Secured(folder, 122);
+    void setUp() {
+        lab = new TlsClusterFixture(folder, 122);
         first = lab.node(1);
     }
 
@@ -57,15 +57,15 @@ class SecuredClusterTest {
     /**
  * Returns its member ID.
  */
-    private String join(Visitor root, TestNode node, String others) throws Exception {
+    private String join(AuthTestClient root, TestNode node, String others) throws Exception {
         var added = new AtomicReference<String>("");
         eventually(
                 () -> {
                     added.set(
-                            root.asks(
+                            root.post(
                                     "cluster/member/add",
                                     "{'isLearner':true,'peerURLs':['%s']}"
-                                            .formatted(Secured.url(node, 2380))));
+                                            .formatted(TlsClusterFixture.url(node, 2380))));
                     return String.valueOf(added.get()).contains("members");
                 });
         lab.start(node, others + "," + node.entry(), "--initial-cluster-state=existing");
@@ -74,46 +74,46 @@ class SecuredClusterTest {
 
     @Test
     @DisplayName("etcd 14571, etcd 20874")
-    void aFollowerPromotesAndOneCaughtUpByASnapshotKnowsTheNewRights() throws Exception {
+    void aFollowerPromotesAndOneCaughtUpByASnapshotHasTheNewPermissions() throws Exception {
         lab.start(first, "", "--snapshot-count=5", "--strict-reconfig-check=false");
-        var root = Secured.plain(first).setsUp();
+        var root = TlsClusterFixture.plain(first).setUpAuth();
         var second = lab.node(2);
         var third = lab.node(3);
         var two = join(root, second, first.entry());
         eventually(
                 () ->
-                        root.asks("cluster/member/promote", "{'ID':'" + two + "'}")
+                        root.post("cluster/member/promote", "{'ID':'" + two + "'}")
                                 .contains("members"));
         var three = join(root, third, first.entry() + "," + second.entry());
         var atFollower = root.as("root").at(second.clientUrl());
         eventually(
                 () ->
                         atFollower
-                                .asks("cluster/member/promote", "{'ID':'" + three + "'}")
+                                .post("cluster/member/promote", "{'ID':'" + three + "'}")
                                 .contains("members"));
-        var alice = Secured.visitor(third, lab.authority.issue("alice"));
+        var alice = TlsClusterFixture.client(third, lab.authority.issue("alice"));
         var read = "{'key':<one>,'serializable':true}";
-        eventually(() -> alice.calls(KVGrpc.getRangeMethod(), read).contains("header"));
+        eventually(() -> alice.call(KVGrpc.getRangeMethod(), read).contains("header"));
         third.close();
-        root.does("auth/role/revoke", "{'role':'alice','key':<one>}");
+        root.postOk("auth/role/revoke", "{'role':'alice','key':<one>}");
         for (int i = 0; i < 100; i++) {
-            root.does("kv/put", "{'key':<filler>}");
+            root.postOk("kv/put", "{'key':<filler>}");
         }
         lab.start(third, "");
-        Secured.plain(third).awaitHealth();
-        assertThat(alice.calls(KVGrpc.getRangeMethod(), read)).contains(DENIED);
+        TlsClusterFixture.plain(third).awaitHealth();
+        assertThat(alice.call(KVGrpc.getRangeMethod(), read)).contains(DENIED);
     }
 
     @Test
-    void aMemberThatHasNotHeardOfAuthenticationYetChangesNothingForNobody() throws Exception {
+    void aMemberThatHasNotAppliedAuthEnableAllowsNoAnonymousChange() throws Exception {
         var all = List.of(first, lab.node(2), lab.node(3));
         var cluster = all.stream().map(TestNode::entry).collect(Collectors.joining(","));
         for (var node : all) {
             lab.start(node, cluster);
         }
-        Secured.plain(first).awaitHealth();
+        TlsClusterFixture.plain(first).awaitHealth();
         first.close();
-        Secured.plain(all.get(1)).setsUp();
+        TlsClusterFixture.plain(all.get(1)).setUpAuth();
         all.get(1).close();
         all.get(2).close();
         lab.start(first, cluster, "--election-timeout=10000");
@@ -121,43 +121,43 @@ class SecuredClusterTest {
             var alarm =
                     threads.submit(
                             () ->
-                                    Secured.plain(first)
-                                            .calls(
+                                    TlsClusterFixture.plain(first)
+                                            .call(
                                                     MaintenanceGrpc.getAlarmMethod(),
                                                     "{'action':'ACTIVATE','alarm':'NOSPACE'}"));
             eventually(() -> hasBeenAskedForAnAlarm(first));
             lab.start(all.get(1), cluster);
             lab.start(all.get(2), cluster);
-            assertThat(alarm.get()).contains(NOBODY);
+            assertThat(alarm.get()).contains(NO_USER);
         }
     }
 
     @Test
-    void theNodesOwnDutiesGoOn() throws Exception {
+    void backgroundTasksKeepWorking() throws Exception {
         lab.start(first, "", "--auto-compaction-retention=1s");
-        var root = Secured.plain(first).setsUp();
-        root.does("lease/grant", "{'ID':8,'TTL':3}");
-        root.asks("kv/put", "{'key':<brief>,'lease':8}");
-        root.does("kv/put", "{'key':<later>}");
+        var root = TlsClusterFixture.plain(first).setUpAuth();
+        root.postOk("lease/grant", "{'ID':8,'TTL':3}");
+        root.post("kv/put", "{'key':<brief>,'lease':8}");
+        root.postOk("kv/put", "{'key':<later>}");
         var state = first.node().replica().state();
         eventually(() -> state.leases().find(8) == null && state.kv().compactedRevision() > 2);
     }
 
     @Test
-    void aSignedTokenIsOldForKeysOnceAnyAccountHasChanged() throws Exception {
+    void aJwtIsStaleForKeysOnceAnyAccountHasChanged() throws Exception {
         lab.start(
                 first,
                 "",
                 "--auth-token=jwt,sign-method=ES256,priv-key=" + lab.authority.issue("").key());
-        var root = Secured.plain(first).setsUp();
-        root.does("kv/put", "{'key':<a>}");
-        root.adds("bob");
-        assertThat(root.asks("kv/put", "{'key':<a>}")).contains("revision of auth store is old");
+        var root = TlsClusterFixture.plain(first).setUpAuth();
+        root.postOk("kv/put", "{'key':<a>}");
+        root.addUser("bob");
+        assertThat(root.post("kv/put", "{'key':<a>}")).contains("revision of auth store is old");
     }
 
     @Test
     @DisplayName("CVE-2020-15113")
-    void certificatesOfTheirOwnMakingJoinPeersAndAreTheirOwnersAlone() throws Exception {
+    void autoTlsConnectsPeersAndItsFilesAreOwnerOnly() throws Exception {
         var second = lab.node(2);
         var fixtures = Files.createDirectories(first.directory().resolve("fixtures/peer"));
         Files.setPosixFilePermissions(fixtures, PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -166,10 +166,10 @@ class SecuredClusterTest {
                     first.entry() + "," + second.entry(),
                     "--peer-auto-tls",
                     "--auto-tls",
-                    "--listen-peer-urls=" + Secured.url(node, 2380),
-                    "--listen-client-urls=" + Secured.url(node, 2379));
+                    "--listen-peer-urls=" + TlsClusterFixture.url(node, 2380),
+                    "--listen-client-urls=" + TlsClusterFixture.url(node, 2379));
         }
-        Secured.visitor(
+        TlsClusterFixture.client(
                         first,
                         new TlsFiles("", "", fixtures.resolveSibling("client/cert.pem").toString()))
                 .awaitHealth();
@@ -185,14 +185,14 @@ class SecuredClusterTest {
         var flags = new ArrayList<>(first.flags(""));
         flags.addAll(lab.flags(first, lab.authority.issue("", first.host()), "--log-level=debug"));
         try (var process = TurtledProcess.start(folder.resolve("log"), Map.of(), flags)) {
-            var root = Secured.plain(first).setsUp();
-            root.calls(
+            var root = TlsClusterFixture.plain(first).setUpAuth();
+            root.call(
                     AuthGrpc.getUserChangePasswordMethod(), "{'name':'alice','password':'sh0rt!'}");
             var all =
                     new StringBuilder(
-                            root.gets("/debug/vars")
-                                    + root.gets("/metrics")
-                                    + root.asks(
+                            root.get("/debug/vars")
+                                    + root.get("/metrics")
+                                    + root.post(
                                             "auth/authenticate",
                                             "{'name':'root','password':'password-of-none'}")
                                     + process.output());
@@ -231,40 +231,40 @@ class SecuredClusterTest {
 """)
     void aStartIsRefusedBeforeTheDataDirIsTouched(String flags, String words) {
         assertThatThrownBy(() -> lab.start(first, "", flags.split(" ", -1)))
-                .isInstanceOfAny(ConfigFailure.class, IOException.class)
+                .isInstanceOfAny(ConfigException.class, IOException.class)
                 .hasMessageContaining(words);
         assertThat(first.directory()).doesNotExist();
     }
 
     @Test
     void whereAllHaveACertificateMembersAreListedBeforeALoginAsPatroniDoes() throws Exception {
-        lab.start(first, "", "--listen-client-urls=" + Secured.url(first, 2379));
-        var nameless = Secured.visitor(first, lab.authority.issue(""));
-        nameless.setsUp();
-        assertThat(nameless.asks("cluster/member/list", "{}")).contains("peerURLs");
-        assertThat(nameless.asks("maintenance/status", "{}")).contains(NOBODY);
+        lab.start(first, "", "--listen-client-urls=" + TlsClusterFixture.url(first, 2379));
+        var nameless = TlsClusterFixture.client(first, lab.authority.issue(""));
+        nameless.setUpAuth();
+        assertThat(nameless.post("cluster/member/list", "{}")).contains("peerURLs");
+        assertThat(nameless.post("maintenance/status", "{}")).contains(NO_USER);
     }
 
     @Test
     void aCommonNameIsAUserOfVersion2Too() throws Exception {
         lab.start(first, "");
-        Secured.plain(first).awaitHealth();
-        Http.send(
-                new Http.Request(
+        TlsClusterFixture.plain(first).awaitHealth();
+        SimpleHttp.send(
+                new SimpleHttp.Request(
                         "PUT",
                         first.clientUrl() + "/v2/auth/users/root",
                         "application/json",
-                        Visitor.json("{'user':'root','password':'x'}")),
-                Visitor.LIMIT);
-        Http.send(Http.Request.putForm(first.clientUrl() + "/v2/auth/enable", ""), Visitor.LIMIT);
-        assertThat(Secured.visitor(first, lab.authority.issue("root")).gets("/v2/auth/users"))
+                        AuthTestClient.json("{'user':'root','password':'x'}")),
+                AuthTestClient.TIMEOUT);
+        SimpleHttp.send(SimpleHttp.Request.putForm(first.clientUrl() + "/v2/auth/enable", ""), AuthTestClient.TIMEOUT);
+        assertThat(TlsClusterFixture.client(first, lab.authority.issue("root")).get("/v2/auth/users"))
                 .contains("root");
-        assertThat(Secured.visitor(first, lab.authority.issue("bob")).gets("/v2/auth/users"))
+        assertThat(TlsClusterFixture.client(first, lab.authority.issue("bob")).get("/v2/auth/users"))
                 .contains("Insufficient credentials");
     }
 
     private static boolean hasBeenAskedForAnAlarm(TestNode node) throws Exception {
-        return node.answer("/metrics")
+        return node.fetch("/metrics")
                 .lines()
                 .anyMatch(it -> it.matches("grpc_server_started_total.*\"Alarm\".* 1"));
     }

@@ -29,14 +29,14 @@ import org.bouncycastle.jce.provider.BouncyCastleProvider;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 import org.jspecify.annotations.Nullable;
-import turtlelab.join.tls.Mint;
-import turtlelab.join.tls.Papers;
+import turtlelab.join.tls.CertificateIssuer;
+import turtlelab.join.tls.CertifiedKey;
 
 /** A builder of certificates that are valid unless a test changes them. */
 @SuppressWarnings("JavaUtilDate") // the certificate API takes Date
 final class TestCertificate {
     final X500Name subject;
-    KeyPair keys = Mint.newKeys();
+    KeyPair keys = CertificateIssuer.newKeys();
     boolean pss;
     String digest = "SHA256";
     @Nullable TestCertificate issuer;
@@ -99,12 +99,12 @@ final class TestCertificate {
     }
 
     /** This certificate with its intermediates and its key. */
-    Papers papers() {
+    CertifiedKey certifiedKey() {
         var chain = new ArrayList<>(List.of(certificate()));
         for (var next = issuer; next != null && next.issuer != null; next = next.issuer) {
             chain.add(next.certificate());
         }
-        return new Papers(chain, keys.getPrivate());
+        return new CertifiedKey(chain, keys.getPrivate());
     }
 
     X509Certificate certificate() {

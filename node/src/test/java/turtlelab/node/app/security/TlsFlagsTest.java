@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import turtlelab.join.tls.Tls;
-import turtlelab.node.app.flags.ConfigFailure;
+import turtlelab.node.app.flags.ConfigException;
 import turtlelab.node.app.flags.FlagParser;
-import turtlelab.node.app.flags.Settings;
+import turtlelab.node.app.flags.FlagSettings;
 
 /** TLS settings either take effect or are reported. */
 class TlsFlagsTest {
@@ -25,7 +25,7 @@ class TlsFlagsTest {
     @ParameterizedTest
     @CsvSource({"--tls-min-version=TLS1.3, TLSv1.3", "--tls-max-version=TLS1.2, TLSv1.2"})
     void versionLimitsApplyToEveryPort(String flag, String version) throws Exception {
-        try (var lab = new Secured(folder, NETWORK)) {
+        try (var lab = new TlsClusterFixture(folder, NETWORK)) {
             var node = lab.node(1);
             var files = lab.start(node, "", flag);
             for (int port : List.of(2379, 2380, 2381)) {
@@ -58,7 +58,7 @@ class TlsFlagsTest {
     void peersWithGeneratedCertificatesFormAClusterDespiteClientCertAuth() throws Exception {
         assertThat(warnings("--peer-auto-tls", "--peer-client-cert-auth"))
                 .anyMatch(it -> it.contains("peers are not authenticated"));
-        try (var lab = new Secured(folder, NETWORK)) {
+        try (var lab = new TlsClusterFixture(folder, NETWORK)) {
             var first = lab.node(2);
             var second = lab.node(3);
             for (var node : List.of(first, second)) {
@@ -66,9 +66,9 @@ class TlsFlagsTest {
                         first.entry() + "," + second.entry(),
                         "--peer-auto-tls",
                         "--peer-client-cert-auth",
-                        "--listen-peer-urls=" + Secured.url(node, 2380));
+                        "--listen-peer-urls=" + TlsClusterFixture.url(node, 2380));
             }
-            Secured.plain(first).awaitHealth();
+            TlsClusterFixture.plain(first).awaitHealth();
         }
     }
 
@@ -80,15 +80,15 @@ class TlsFlagsTest {
                 .anyMatch(it -> it.contains("--trusted-ca-file"));
     }
 
-    private List<String> warnings(String... flags) throws ConfigFailure {
+    private List<String> warnings(String... flags) throws ConfigException {
         return SecurityConfig.of(
-                        Settings.of(FlagParser.parse(List.of(flags)).values(), Map.of()), folder)
+                        FlagSettings.of(FlagParser.parse(List.of(flags)).values(), Map.of()), folder)
                 .warnings();
     }
 
     private static boolean connects(Tls tls, String host, int port, String version) {
         try (var socket = (SSLSocket) tls.context().getSocketFactory().createSocket(host, port)) {
-            socket.setSoTimeout((int) Visitor.LIMIT.toMillis());
+            socket.setSoTimeout((int) AuthTestClient.TIMEOUT.toMillis());
             socket.setEnabledProtocols(new String[] {version});
             socket.startHandshake();
             return true;

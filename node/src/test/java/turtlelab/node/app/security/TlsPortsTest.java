@@ -33,7 +33,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.join.base.Json;
-import turtlelab.join.tls.TestAuthority;
+import turtlelab.join.tls.TestCa;
 import turtlelab.join.tls.Tls;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
@@ -44,17 +44,17 @@ import turtlelab.node.app.TestNode;
 class TlsPortsTest {
     private static final String SUITE = "TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256";
     @TempDir static Path folder;
-    private static Secured lab;
+    private static TlsClusterFixture lab;
     private static TestNode node;
     private static TlsFiles own;
-    private static Visitor good;
+    private static AuthTestClient good;
 
     @BeforeAll
     static void start() throws Exception {
-        lab = new Secured(folder, 123);
+        lab = new TlsClusterFixture(folder, 123);
         node = lab.node(1);
         own = lab.start(node, "", "--peer-cert-allowed-cn=root", "--cipher-suites=" + SUITE);
-        good = Secured.visitor(node, lab.authority.issue("root"));
+        good = TlsClusterFixture.client(node, lab.authority.issue("root"));
         good.awaitHealth();
     }
 
@@ -65,7 +65,7 @@ class TlsPortsTest {
 
     private static SSLSocket connect(Tls tls, int port) throws IOException {
         var socket = (SSLSocket) tls.context().getSocketFactory().createSocket(node.host(), port);
-        socket.setSoTimeout((int) Visitor.LIMIT.toMillis());
+        socket.setSoTimeout((int) AuthTestClient.TIMEOUT.toMillis());
         return socket;
     }
 
@@ -77,7 +77,7 @@ class TlsPortsTest {
         return new String(socket.getInputStream().readAllBytes(), UTF_8);
     }
 
-    private static boolean answers(Tls tls, int port) {
+    private static boolean responds(Tls tls, int port) {
         try (var socket = connect(tls, port)) {
             return last(socket, "/version").startsWith("HTTP/1.1");
         } catch (IOException _) {
@@ -86,30 +86,30 @@ class TlsPortsTest {
     }
 
     private static List<Integer> openPorts(Tls tls) {
-        return Stream.of(2379, 2380, 2381).filter(it -> answers(tls, it)).toList();
+        return Stream.of(2379, 2380, 2381).filter(it -> responds(tls, it)).toList();
     }
 
     @Test
     @DisplayName("GHSA-3wh4-j44w-pg92")
-    void aRevokedCertificateOpensNoDoorThoughItsSessionIsResumed() throws Exception {
+    void aRevokedCertificateIsRejectedEvenWithAResumedSession() throws Exception {
         var files = lab.authority.issue("root");
-        var visitor = Secured.visitor(node, files);
-        assertThat(openPorts(visitor.tls())).hasSize(3);
+        var testClient = TlsClusterFixture.client(node, files);
+        assertThat(openPorts(testClient.tls())).hasSize(3);
         lab.authority.revoke(files);
-        assertThat(openPorts(visitor.tls())).isEmpty();
+        assertThat(openPorts(testClient.tls())).isEmpty();
         assertThat(openPorts(files.read())).isEmpty();
-        assertThat(visitor.calls(KVGrpc.getRangeMethod(), "{'key':<a>}")).startsWith("UNAVAILABLE");
+        assertThat(testClient.call(KVGrpc.getRangeMethod(), "{'key':<a>}")).startsWith("UNAVAILABLE");
     }
 
     @Test
-    void noneAnExpiredOrAForeignCertificateOpensNoDoor() throws Exception {
-        var foreign = new TestAuthority(folder.resolve("foreign")).issue("root");
+    void aMissingExpiredOrForeignCertificateIsRejected() throws Exception {
+        var foreign = new TestCa(folder.resolve("foreign")).issue("root");
         assertThat(
                         List.of(
-                                new TlsFiles("", "", own.authorities()),
+                                new TlsFiles("", "", own.caFile()),
                                 lab.authority.issue("root", Duration.ofHours(-1)),
                                 new TlsFiles(
-                                        foreign.certificate(), foreign.key(), own.authorities())))
+                                        foreign.certificate(), foreign.key(), own.caFile())))
                 .allSatisfy(it -> assertThat(openPorts(it.read())).isEmpty());
     }
 
@@ -123,10 +123,10 @@ class TlsPortsTest {
 
     @Test
     void theUrlForMetricsServesNothingElseAndNoPlainText() throws Exception {
-        var metrics = good.at(Secured.url(node, 2381));
-        assertThat(metrics.gets("/metrics")).contains("etcd_debugging_auth_revision");
-        assertThat(metrics.gets("/v2/keys")).contains("404");
-        assertThatThrownBy(() -> good.at("http://" + node.host() + ":2381").gets("/health"))
+        var metrics = good.at(TlsClusterFixture.url(node, 2381));
+        assertThat(metrics.get("/metrics")).contains("etcd_debugging_auth_revision");
+        assertThat(metrics.get("/v2/keys")).contains("404");
+        assertThatThrownBy(() -> good.at("http://" + node.host() + ":2381").get("/health"))
                 .isInstanceOf(SocketException.class);
     }
 
@@ -140,8 +140,8 @@ class TlsPortsTest {
     }
 
     @Test
-    void newFilesCountForTheNextConnectionAndHalfOfThemDoNoHarm() throws Exception {
-        var before = TestAuthority.certificate(own);
+    void newFilesApplyToTheNextConnectionAndAPartialUpdateIsHarmless() throws Exception {
+        var before = TestCa.certificate(own);
         var next = lab.authority.issue("root", node.host());
         Files.copy(
                 Path.of(next.certificate()),
@@ -155,7 +155,7 @@ class TlsPortsTest {
         }
         try (var late = connect(good.tls(), 2379)) {
             assertThat(late.getSession().getPeerCertificates())
-                    .containsExactly(TestAuthority.certificate(next));
+                    .containsExactly(TestCa.certificate(next));
         }
     }
 
@@ -163,27 +163,27 @@ class TlsPortsTest {
     void megabytesPassBothWaysThroughBothServers() throws Exception {
         var value = "0123456789".repeat(100_000);
         for (int i = 0; i < 4; i++) {
-            good.does("kv/put", "{'key':<big/a" + i + ">,'value':<" + value + ">}");
+            good.postOk("kv/put", "{'key':<big/a" + i + ">,'value':<" + value + ">}");
             assertThat(
-                            good.calls(
+                            good.call(
                                     KVGrpc.getPutMethod(),
                                     "{'key':<big/b" + i + ">,'value':<" + value + ">}"))
                     .contains("header");
         }
         var all =
-                Json.read(good.asks("kv/range", "{'key':<big/>,'range_end':<big0>}"))
+                Json.read(good.post("kv/range", "{'key':<big/>,'range_end':<big0>}"))
                         .findValuesAsText("value");
         assertThat(
                         Collections.frequency(
                                 all, Base64.getEncoder().encodeToString(value.getBytes(UTF_8))))
                 .isEqualTo(8);
-        assertThat(good.calls(KVGrpc.getRangeMethod(), "{'key':<big/a0>}").length())
+        assertThat(good.call(KVGrpc.getRangeMethod(), "{'key':<big/a0>}").length())
                 .isGreaterThan(value.length());
     }
 
     @Test
     void noByteIsLostWhenAConnectionGoesFromOneServerToTheNext() throws Exception {
-        var chance = new Random(1);
+        var random = new Random(1);
         var health = "GET /health HTTP/1.1\r\nHost: x\r\n\r\n";
         var padded = "GET /version HTTP/1.1\r\nHost: x\r\nX: " + "x".repeat(3000) + "\r\n\r\n";
         for (int round = 0; round < 20; round++) {
@@ -192,7 +192,7 @@ class TlsPortsTest {
                 for (int done = 0; done < bytes.length; ) {
                     int piece =
                             Math.min(
-                                    1 + chance.nextInt(1 << chance.nextInt(15)),
+                                    1 + random.nextInt(1 << random.nextInt(15)),
                                     bytes.length - done);
                     socket.getOutputStream().write(bytes, done, piece);
                     done += piece;
@@ -204,7 +204,7 @@ class TlsPortsTest {
 
     @Test
     @DisplayName("CVE-2026-73500, GHSA-6vch-q96h-7gc3")
-    void tenThousandWhoNeverEndTheirHandshakeAreSentAwayAndOthersServed() throws Exception {
+    void tenThousandStalledHandshakesAreClosedAndOtherClientsServed() throws Exception {
         var waiting = new ArrayDeque<Socket>();
         var system = (UnixOperatingSystemMXBean) ManagementFactory.getOperatingSystemMXBean();
         // All of them, unless the open-file limit is lower. The node's files count too.
@@ -218,9 +218,9 @@ class TlsPortsTest {
                     waiting.remove().close();
                 }
             }
-            assertThat(answers(good.tls(), 2379)).isTrue();
+            assertThat(responds(good.tls(), 2379)).isTrue();
             for (var socket : waiting) {
-                socket.setSoTimeout((int) Visitor.LIMIT.toMillis());
+                socket.setSoTimeout((int) AuthTestClient.TIMEOUT.toMillis());
                 assertThat(socket.getInputStream().read()).isNegative();
             }
         } finally {
@@ -264,15 +264,15 @@ class TlsPortsTest {
 
     @Test
     @DisplayName("CVE-2023-45288")
-    void headersWithoutEndEndTheirConnection() throws Exception {
+    void endlessHeadersCloseTheirConnection() throws Exception {
         assertThat(isCutOff(200, i -> List.of(frame(i == 0 ? 1 : 9, 0, 1, new byte[4096]))))
                 .isTrue();
-        assertThat(answers(good.tls(), 2379)).isTrue();
+        assertThat(responds(good.tls(), 2379)).isTrue();
     }
 
     @Test
     @DisplayName("CVE-2023-44487")
-    void streamsThatAreResetAtOnceEndTheirConnection() throws Exception {
+    void rapidStreamResetsCloseTheirConnection() throws Exception {
         var head =
                 "\203\207\004\026/etcdserverpb.KV/Range\017\020\020application/grpc"
                         .getBytes(StandardCharsets.ISO_8859_1);
@@ -284,7 +284,7 @@ class TlsPortsTest {
                                                 frame(1, 4, 2 * i + 1, head),
                                                 frame(3, 0, 2 * i + 1, new byte[] {0, 0, 0, 8}))))
                 .isTrue();
-        assertThat(answers(good.tls(), 2379)).isTrue();
+        assertThat(responds(good.tls(), 2379)).isTrue();
     }
 
     @Test
@@ -292,7 +292,7 @@ class TlsPortsTest {
     void aForeignHostIsRefusedInPlainTextOnEveryPathAndNoGetWrites() throws Exception {
         var other = lab.node(2);
         lab.start(other, "", "--host-whitelist=elsewhere");
-        Secured.visitor(other, lab.authority.issue("")).awaitHealth();
+        TlsClusterFixture.client(other, lab.authority.issue("")).awaitHealth();
         var upgrade =
                 """
                 Connection: Upgrade\r
@@ -314,13 +314,13 @@ class TlsPortsTest {
                 }
             }
         }
-        assertThat(good.gets("/v3/kv/put")).contains("Method Not Allowed");
+        assertThat(good.get("/v3/kv/put")).contains("Method Not Allowed");
     }
 
     @Test
     void grpcOverHttp1IsAnsweredWithTheReason() throws Exception {
         var call = good.tls().open(URI.create(good.url() + "/etcdserverpb.KV/Put"));
-        call.setReadTimeout((int) Visitor.LIMIT.toMillis());
+        call.setReadTimeout((int) AuthTestClient.TIMEOUT.toMillis());
         call.setRequestProperty("Content-Type", "application/grpc");
         call.setDoOutput(true);
         call.getOutputStream().write(new byte[5]);

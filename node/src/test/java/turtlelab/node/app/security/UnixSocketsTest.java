@@ -15,11 +15,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.Thorough;
-import turtlelab.join.tls.TestAuthority;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.join.tls.TestCa;
 import turtlelab.join.tls.TlsFiles;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.oracle.Etcdctl;
+import turtlelab.node.oracle.OracleEtcdctl;
 import turtlelab.node.oracle.RealEtcd;
 
 /**
@@ -31,28 +31,28 @@ final class UnixSocketsTest {
     @TempDir Path folder;
 
     @Test
-    void everyDoorIsOpenAndTheFilesGoAtTheEnd() throws Exception {
+    void everyProtocolIsServedAndTheFilesAreRemovedOnShutdown() throws Exception {
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
         RealEtcd.assumeInstalled("curl", "curl");
         var metrics = folder.resolve("metrics");
         try (var _ = start(1, "--listen-metrics-urls=unix://" + metrics)) {
-            assertThat(new Etcdctl("unix://" + pond()).run("put a b", "")).isEqualTo("OK");
-            assertThat(curl(pond(), "http://x/v3/kv/range", "-d", "{\"key\":\"YQ==\"}"))
+            assertThat(new OracleEtcdctl("unix://" + socketPath()).run("put a b", "")).isEqualTo("OK");
+            assertThat(curl(socketPath(), "http://x/v3/kv/range", "-d", "{\"key\":\"YQ==\"}"))
                     .contains("Yg==");
-            assertThat(curl(pond(), "http://x/v2/keys/a", "-XPUT", "-dvalue=c")).contains("\"c\"");
-            assertThat(curl(pond(), "http://x/health", "http://x/version"))
+            assertThat(curl(socketPath(), "http://x/v2/keys/a", "-XPUT", "-dvalue=c")).contains("\"c\"");
+            assertThat(curl(socketPath(), "http://x/health", "http://x/version"))
                     .contains("true", "etcdserver");
             assertThat(curl(metrics, "http://x/metrics")).contains("etcd_server_has_leader 1");
         }
-        assertThat(pond()).doesNotExist();
+        assertThat(socketPath()).doesNotExist();
         assertThat(metrics).doesNotExist();
     }
 
     @Test
     void underTlsACertificateNamesItsUser() throws Exception {
-        Thorough.only("it runs etcdctl five times");
+        ThoroughMode.only("it runs etcdctl five times");
         RealEtcd.assumeInstalled("etcdctl", "etcd-client");
-        var authority = new TestAuthority(folder.resolve("certs"));
+        var authority = new TestCa(folder.resolve("certs"));
         var root = authority.issue("root", "localhost");
         var socket = folder.resolve("localhost:1");
         try (var node = node(2)) {
@@ -62,35 +62,35 @@ final class UnixSocketsTest {
                     "--bcrypt-cost=4",
                     "--cert-file=" + root.certificate(),
                     "--key-file=" + root.key(),
-                    "--trusted-ca-file=" + root.authorities(),
+                    "--trusted-ca-file=" + root.caFile(),
                     "--client-cert-auth");
             eventually(node::healthy);
-            for (var words :
+            for (var args :
                     List.of("user add root:r", "user grant-role root root", "auth enable")) {
-                assertThat(etcdctl(root, words)).doesNotContain("Error");
+                assertThat(etcdctl(root, args)).doesNotContain("Error");
             }
             assertThat(etcdctl(root, "put a b")).isEqualTo("OK\n");
-            assertThat(etcdctl(authority.issue("bob"), "put a b")).contains(Visitor.DENIED);
+            assertThat(etcdctl(authority.issue("bob"), "put a b")).contains(AuthTestClient.DENIED);
         }
     }
 
     @Test
     void theFileOfAKilledNodeIsReplacedAndThatOfALivingOneIsNot() throws Exception {
         try (var other = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
-            other.bind(UnixDomainSocketAddress.of(pond()));
+            other.bind(UnixDomainSocketAddress.of(socketPath()));
             assertThatThrownBy(() -> start(3))
-                    .hasMessage("listen unix %s: bind: address already in use", pond());
+                    .hasMessage("listen unix %s: bind: address already in use", socketPath());
         }
-        assertThat(pond()).exists();
+        assertThat(socketPath()).exists();
         start(3).close();
-        assertThat(pond()).doesNotExist();
+        assertThat(socketPath()).doesNotExist();
     }
 
     @Test
     void anyOtherFileStays() throws Exception {
-        Files.writeString(pond(), "mine");
+        Files.writeString(socketPath(), "mine");
         assertThatThrownBy(() -> start(4)).hasMessageEndingWith("choose another");
-        assertThat(pond()).hasContent("mine");
+        assertThat(socketPath()).hasContent("mine");
     }
 
     @Test
@@ -101,7 +101,7 @@ final class UnixSocketsTest {
                 .hasMessageContaining("not by Unix sockets; use http or https");
     }
 
-    private Path pond() {
+    private Path socketPath() {
         return folder.resolve("pond.sock:1");
     }
 
@@ -112,7 +112,7 @@ final class UnixSocketsTest {
     private TestNode start(int number, String... more) throws Exception {
         var node = node(number);
         var flags = new ArrayList<>(List.of(more));
-        flags.add("--listen-client-urls=unix://" + pond() + "," + node.clientUrl());
+        flags.add("--listen-client-urls=unix://" + socketPath() + "," + node.clientUrl());
         node.start(node.entry(), flags.toArray(String[]::new));
         eventually(node::healthy);
         return node;
@@ -121,26 +121,26 @@ final class UnixSocketsTest {
     /**
  * Runs in the socket's folder: etcdctl uses its file name as the host name.
  */
-    private String etcdctl(TlsFiles files, String words) throws IOException {
+    private String etcdctl(TlsFiles files, String args) throws IOException {
         return run(
                 List.of(
                         "etcdctl",
                         "--endpoints=unixs://localhost:1",
                         "--dial-timeout=20s",
                         "--command-timeout=20s",
-                        "--cacert=" + files.authorities(),
+                        "--cacert=" + files.caFile(),
                         "--cert=" + files.certificate(),
                         "--key=" + files.key()),
-                words.split(" ", -1));
+                args.split(" ", -1));
     }
 
-    private String curl(Path socket, String... words) throws IOException {
-        return run(List.of("curl", "-sS", "-m30", "--unix-socket", socket.toString()), words);
+    private String curl(Path socket, String... args) throws IOException {
+        return run(List.of("curl", "-sS", "-m30", "--unix-socket", socket.toString()), args);
     }
 
-    private String run(List<String> start, String... words) throws IOException {
+    private String run(List<String> start, String... args) throws IOException {
         var command = new ArrayList<>(start);
-        command.addAll(List.of(words));
+        command.addAll(List.of(args));
         var process =
                 new ProcessBuilder(command)
                         .directory(folder.toFile())

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.app.TestNode;
-import turtlelab.node.snapshot.Saved;
+import turtlelab.node.snapshot.SnapshotFixtures;
 
 /**
  * Tests that data written by an earlier build opens intact.
@@ -18,27 +18,27 @@ class EarlierBuildTest {
     @TempDir private Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {Saved.EARLIER_BUILD, "13f3e079.zip"})
-    void itsDataDirIsGoneOnWith(String archive) throws Exception {
+    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip"})
+    void aNodeStartsFromItsDataDir(String archive) throws Exception {
         try (var node = new TestNode(folder, 187, 1)) {
-            Saved.unpack(archive, folder);
+            SnapshotFixtures.unpack(archive, folder);
             Files.move(folder.resolve("data"), node.directory());
-            assertWhole(node);
+            assertIntact(node);
         }
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {Saved.EARLIER_BUILD, "13f3e079.zip"})
+    @ValueSource(strings = {SnapshotFixtures.EARLIER_BUILD, "13f3e079.zip"})
     void itsSnapshotIsRestored(String archive) throws Exception {
         try (var node = new TestNode(folder, 187, 2)) {
-            var file = Saved.unpack(archive, folder);
-            assertThat(Restored.status(file)).contains("\"revision\":7,");
-            Restored.into(node, file, node.entry());
-            assertWhole(node);
+            var file = SnapshotFixtures.unpack(archive, folder);
+            assertThat(SnapshotCli.status(file)).contains("\"revision\":7,");
+            SnapshotCli.restore(node, file, node.entry());
+            assertIntact(node);
         }
     }
 
-    private static void assertWhole(TestNode node) throws Exception {
+    private static void assertIntact(TestNode node) throws Exception {
         node.start(node.entry());
         eventually(node::healthy);
         var all = "{\"key\":\"AA==\",\"range_end\":\"AA==\",\"revision\":%d}";

@@ -18,11 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.app.TestNode;
 import turtlelab.node.base.Closer;
-import turtlelab.node.consensus.engine.Bootstrap;
+import turtlelab.node.consensus.engine.RaftBootstrap;
 import turtlelab.node.consensus.log.FileLogDirectory;
 import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.discovery.DataDir;
-import turtlelab.node.member.Members;
+import turtlelab.node.member.MemberService;
 
 /**
  * Tests that members that join later get the restored data, although it is in no log entry; also in clusters restored by older versions, whose logs begin with the bootstrap entries.
@@ -51,7 +51,7 @@ final class RestoredClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whoReplacesALostFounderHasAllThatWasRestored(boolean older) throws Exception {
+    void aReplacementForAnInitialMemberHasAllThatWasRestored(boolean older) throws Exception {
         var nodes = restored(older, 3);
         var lost = nodes.removeLast();
         var id = lost.node().replica().self();
@@ -63,7 +63,7 @@ final class RestoredClusterTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void whoJoinsARestoredMemberThatWasLeftAloneHasAllThatWasRestored(boolean older)
+    void aMemberThatJoinsTheLastRestoredOneHasAllThatWasRestored(boolean older)
             throws Exception {
         var nodes = restored(older, 3);
         for (var node : nodes) {
@@ -84,9 +84,9 @@ final class RestoredClusterTest {
         IntStream.rangeClosed(1, size)
                 .forEach(number -> nodes.add(running.add(new TestNode(directory, 86, number))));
         for (var node : nodes) {
-            Restored.into(node, file, list(nodes));
+            SnapshotCli.restore(node, file, list(nodes));
             if (older) {
-                beginWithFounders(node);
+                writeLegacyLog(node);
             }
         }
         for (var node : nodes) {
@@ -117,7 +117,7 @@ final class RestoredClusterTest {
     /**
  * Gives a restored member the log that older versions wrote on restore.
  */
-    private static void beginWithFounders(TestNode node) throws Exception {
+    private static void writeLegacyLog(TestNode node) throws Exception {
         try (var data = DataDir.open(node.directory())) {
             var folder = data.member().resolve("wal");
             try (var files = Files.newDirectoryStream(folder)) {
@@ -126,8 +126,8 @@ final class RestoredClusterTest {
                 }
             }
             try (var log = new Wal(FileLogDirectory.open(folder), Wal.SEGMENT_BYTES)) {
-                var founders = data.identity().orElseThrow().founders();
-                Bootstrap.write(log, Bootstrap.entries(founders));
+                var founders = data.identity().orElseThrow().initialMembers();
+                RaftBootstrap.write(log, RaftBootstrap.entries(founders));
             }
         }
     }
@@ -142,8 +142,8 @@ final class RestoredClusterTest {
         return added;
     }
 
-    private static boolean changed(Members.Answer answer) {
-        return answer instanceof Members.Answer.Changed;
+    private static boolean changed(MemberService.Response response) {
+        return response instanceof MemberService.Response.Changed;
     }
 
     private static void put(TestNode node, String key) throws Exception {
@@ -171,7 +171,7 @@ final class RestoredClusterTest {
                         + node.v3("/maintenance/hashkv", "{}")
                         + node.v3("/lease/leases", "{}");
         return answers.replaceAll("\"header\":\\{[^}]*}", "")
-                + node.answer("/v2/keys/?recursive=true&sorted=true");
+                + node.fetch("/v2/keys/?recursive=true&sorted=true");
     }
 
     private static String list(List<TestNode> nodes) {

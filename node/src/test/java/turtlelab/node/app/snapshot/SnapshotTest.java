@@ -19,23 +19,23 @@ import turtlelab.node.base.MemberIds;
 import turtlelab.node.base.UrlSet;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.StateMachine.AppliedState;
-import turtlelab.node.consensus.engine.Recovery;
+import turtlelab.node.consensus.engine.RaftRecovery;
 import turtlelab.node.consensus.log.FileLogDirectory;
 import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.discovery.DataDir;
 import turtlelab.node.replica.wire.MembershipCodec;
-import turtlelab.node.snapshot.Saved;
+import turtlelab.node.snapshot.SnapshotFixtures;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.MemberRecords;
-import turtlelab.node.state.State;
+import turtlelab.node.state.ReplicatedState;
 import turtlelab.node.state.alarm.Alarm;
 import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.KeyRange;
-import turtlelab.node.state.kv.KvAnswer;
+import turtlelab.node.state.kv.KvResponse;
 import turtlelab.node.state.kv.KvResult;
 import turtlelab.node.state.kv.Operation;
 import turtlelab.node.state.kv.RangeOptions;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /** From a running state to a file, and from the file to the data dir of a new cluster. */
@@ -50,8 +50,8 @@ class SnapshotTest {
     @BeforeEach
     void save() throws IOException {
         var storage = Storage.inMemory();
-        var state = State.open(storage);
-        state.membersAre(List.of(new MemberRecords.Place(OLD, List.of("http://old:2380"), false)));
+        var state = ReplicatedState.open(storage);
+        state.setMembers(List.of(new MemberRecords.RaftMember(OLD, List.of("http://old:2380"), false)));
         state.apply(new Command.PublishMember(OLD, "old", List.of("http://old:2379")), 1);
         for (int i = 0; i < KEYS; i++) {
             var key = Bytes.utf8("k" + i);
@@ -62,11 +62,11 @@ class SnapshotTest {
         state.apply(new Command.RaiseAlarm(new RaisedAlarm(OLD, Alarm.NOSPACE)), 1);
         state.publish(77);
         state.save();
-        Files.write(file(), Saved.of(storage));
+        Files.write(file(), SnapshotFixtures.of(storage));
     }
 
     @Test
-    void aSavedFileTellsWhatItHolds() {
+    void statusReportsWhatASavedFileHolds() {
         assertThat(run("status", file().toString())).isZero();
         assertThat(text(out))
                 .contains("\"revision\":" + (KEYS + 1))
@@ -160,7 +160,7 @@ class SnapshotTest {
                 var storage = Storage.open(data.member().resolve("state.mv"))) {
             var self = MemberIds.forBootstrap(UrlSet.parse("http://b:2380"), "new");
             assertThat(data.identity().orElseThrow().member()).isEqualTo(self);
-            var state = State.open(storage);
+            var state = ReplicatedState.open(storage);
             assertThat(count(state)).isEqualTo(KEYS);
             assertThat(state.alarms()).isEmpty();
             assertThat(state.members().list()).isEmpty();
@@ -177,7 +177,7 @@ class SnapshotTest {
                 "--bump-revision=1000000",
                 "--mark-compacted");
         try (var storage = Storage.open(target().resolve("member/state.mv"))) {
-            var kv = State.open(storage).kv();
+            var kv = ReplicatedState.open(storage).kv();
             assertThat(kv.revision()).isEqualTo(KEYS + 1 + 1_000_000);
             assertThat(kv.compactedRevision()).isEqualTo(kv.revision());
         }
@@ -198,33 +198,33 @@ class SnapshotTest {
     }
 
     private void assertStartable(Storage storage) throws IOException {
-        var mark = storage.mark();
-        var membership = membership(mark);
+        var metadata = storage.metadata();
+        var membership = membership(metadata);
         assertThat(membership.voters()).hasSize(2);
         try (var log = new Wal(FileLogDirectory.open(target().resolve("member/wal")), 1 << 20)) {
-            var position = new LogPosition(mark.index(), mark.term());
-            var start = Recovery.start(log, new AppliedState(position, membership));
+            var position = new LogPosition(metadata.index(), metadata.term());
+            var start = RaftRecovery.start(log, new AppliedState(position, membership));
             assertThat(start.hardState().commit()).isEqualTo(2);
         }
     }
 
-    private static turtlelab.node.consensus.Membership membership(Mark mark) {
+    private static turtlelab.node.consensus.Membership membership(SnapshotMetadata metadata) {
         try {
-            return MembershipCodec.decode(mark.membership());
-        } catch (turtlelab.node.replica.wire.MalformedCommand e) {
+            return MembershipCodec.decode(metadata.membership());
+        } catch (turtlelab.node.replica.wire.MalformedCommandException e) {
             throw new AssertionError(e);
         }
     }
 
-    private static long count(State state) {
+    private static long count(ReplicatedState state) {
         var all = new KeyRange(Bytes.wrap(new byte[1]), Bytes.wrap(new byte[1]));
         var answer = state.kv().range(new Operation.Range(all, RangeOptions.ALL));
-        return ((KvResult.Ranged) ((KvAnswer.Answered) answer).result()).count();
+        return ((KvResult.Ranged) ((KvResponse.Success) answer).result()).count();
     }
 
-    private int run(String... words) {
-        return new SnapshotCommand(new PrintStream(out), new PrintStream(err))
-                .run(new ArrayList<>(List.of(words)));
+    private int run(String... args) {
+        return new NodeSnapshotCommand(new PrintStream(out), new PrintStream(err))
+                .run(new ArrayList<>(List.of(args)));
     }
 
     private static String text(ByteArrayOutputStream stream) {

@@ -18,7 +18,7 @@ import java.nio.file.Path;
  * A fake of systemd's notification socket: a bound Unix socket that receives datagrams.
  */
 public final class NotifySocket implements AutoCloseable {
-    private static final int LONGEST = 4096;
+    private static final int MAX_BYTES = 4096;
     private static final long SECONDS_TO_WAIT = 30;
 
     private final Arena arena = Arena.ofShared();
@@ -48,8 +48,8 @@ public final class NotifySocket implements AutoCloseable {
 
     /** The next datagram; fails when none comes in time. */
     public String next() throws Throwable {
-        var room = arena.allocate(LONGEST);
-        long length = call("recv", socket, room, (long) LONGEST, 0);
+        var room = arena.allocate(MAX_BYTES);
+        long length = call("recv", socket, room, (long) MAX_BYTES, 0);
         if (length < 0) {
             throw new AssertionError("nothing was told within " + SECONDS_TO_WAIT + " s");
         }

@@ -27,7 +27,7 @@ public final class DamagedState {
             var version = entries.value().toByteArray();
             version[version.length - 1] ^= 1;
             revisions.put(entries.key(), Bytes.wrap(version));
-            storage.commit(storage.mark());
+            storage.commit(storage.metadata());
             storage.sync();
         }
     }

@@ -8,12 +8,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.SnapshotMark;
-import turtlelab.node.consensus.SnapshotReader;
-import turtlelab.node.consensus.SnapshotWriter;
+import turtlelab.node.consensus.RaftSnapshotMeta;
+import turtlelab.node.consensus.RaftSnapshotReader;
+import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
 
 /**
@@ -23,7 +23,7 @@ public final class ListMachine implements StateMachine {
     private List<String> commands = new ArrayList<>();
     private AppliedState applied = AppliedState.NOTHING;
     private volatile Consumer<String> applying = _ -> {};
-    private volatile @Nullable Boolean leftAtRest;
+    private volatile @Nullable Boolean stoppedCleanly;
 
     public synchronized List<String> commands() {
         return List.copyOf(commands);
@@ -39,7 +39,7 @@ public final class ListMachine implements StateMachine {
     }
 
     @Override
-    public boolean isQuick(Entry entry) {
+    public boolean isQuick(RaftEntry entry) {
         return true;
     }
 
@@ -53,17 +53,17 @@ public final class ListMachine implements StateMachine {
     /**
  * Whether the engine stopped cleanly; null while it runs.
  */
-    public @Nullable Boolean leftAtRest() {
-        return leftAtRest;
+    public @Nullable Boolean stoppedCleanly() {
+        return stoppedCleanly;
     }
 
     @Override
-    public void stopped(boolean atRest) {
-        leftAtRest = atRest;
+    public void stopped(boolean clean) {
+        stoppedCleanly = clean;
     }
 
     @Override
-    public synchronized void apply(Entry entry) {
+    public synchronized void apply(RaftEntry entry) {
         if (entry.kind() == EntryKind.COMMAND) {
             applying.accept(entry.data().utf8());
             commands.add(entry.data().utf8());
@@ -73,7 +73,7 @@ public final class ListMachine implements StateMachine {
 
     @Override
     public synchronized void changeMembership(
-            Entry entry, AppliedChange change, Membership membership) {
+            RaftEntry entry, AppliedChange change, Membership membership) {
         applied = new AppliedState(entry.position(), membership);
     }
 
@@ -86,26 +86,26 @@ public final class ListMachine implements StateMachine {
     }
 
     @Override
-    public synchronized SnapshotReader capture() {
-        return new Image(
-                new SnapshotMark(applied.position(), applied.membership()),
+    public synchronized RaftSnapshotReader capture() {
+        return new Snapshot(
+                new RaftSnapshotMeta(applied.position(), applied.membership()),
                 ByteBuffer.wrap(String.join("\n", commands).getBytes(StandardCharsets.UTF_8)));
     }
 
     @Override
-    public SnapshotWriter receive(SnapshotMark mark) {
-        return new Incoming(mark);
+    public RaftSnapshotWriter receive(RaftSnapshotMeta metadata) {
+        return new Incoming(metadata);
     }
 
     @Override
     public void roleChanged(RoleChange change) {}
 
-    private synchronized void become(SnapshotMark mark, String image) {
-        commands = new ArrayList<>(image.isEmpty() ? List.of() : List.of(image.split("\n")));
-        applied = new AppliedState(mark.position(), mark.membership());
+    private synchronized void restore(RaftSnapshotMeta metadata, String snapshot) {
+        commands = new ArrayList<>(snapshot.isEmpty() ? List.of() : List.of(snapshot.split("\n")));
+        applied = new AppliedState(metadata.position(), metadata.membership());
     }
 
-    private record Image(SnapshotMark mark, ByteBuffer bytes) implements SnapshotReader {
+    private record Snapshot(RaftSnapshotMeta metadata, ByteBuffer bytes) implements RaftSnapshotReader {
         @Override
         public int read(ByteBuffer into) {
             if (!bytes.hasRemaining()) {
@@ -121,19 +121,19 @@ public final class ListMachine implements StateMachine {
         public void close() {}
     }
 
-    private final class Incoming implements SnapshotWriter {
-        private final SnapshotMark mark;
-        private final ByteArrayOutputStream image = new ByteArrayOutputStream();
+    private final class Incoming implements RaftSnapshotWriter {
+        private final RaftSnapshotMeta metadata;
+        private final ByteArrayOutputStream snapshot = new ByteArrayOutputStream();
 
-        Incoming(SnapshotMark mark) {
-            this.mark = mark;
+        Incoming(RaftSnapshotMeta metadata) {
+            this.metadata = metadata;
         }
 
         @Override
         public void write(ByteBuffer bytes) throws IOException {
             var copy = new byte[bytes.remaining()];
             bytes.get(copy);
-            image.write(copy);
+            snapshot.write(copy);
         }
 
         @Override
@@ -141,7 +141,7 @@ public final class ListMachine implements StateMachine {
 
         @Override
         public void install() {
-            become(mark, image.toString(StandardCharsets.UTF_8));
+            restore(metadata, snapshot.toString(StandardCharsets.UTF_8));
         }
 
         @Override

@@ -10,12 +10,12 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
 import turtlelab.node.consensus.log.Wal;
 import turtlelab.node.consensus.log.WalRules;
@@ -38,7 +38,7 @@ class LogLengthTest {
     @Test
     void aFewLargeWritesAreCutFromTheLogOnceTheStateHasThem() throws IOException {
         try (var log = open()) {
-            Bootstrap.write(log, Bootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
+            RaftBootstrap.write(log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
         }
         write(100);
         assertThat(machine.commands()).hasSize(100);
@@ -46,11 +46,11 @@ class LogLengthTest {
     }
 
     @Test
-    void aLongLogOfAnEarlierLifeIsCutAfterTheNextStart() throws IOException {
+    void aLongLogOfAnEarlierRunIsTruncatedAfterTheNextStart() throws IOException {
         try (var log = open()) {
-            Bootstrap.write(log, Bootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
+            RaftBootstrap.write(log, RaftBootstrap.entries(List.of(new Peer(SELF, List.of("a"), false))));
             for (long i = 2; i < 100; i++) {
-                var entry = new Entry(i, 1, EntryKind.COMMAND, Bytes.utf8(LARGE));
+                var entry = new RaftEntry(i, 1, EntryKind.COMMAND, Bytes.utf8(LARGE));
                 log.append(new HardState(1, MemberId.NONE, i - 1), List.of(entry));
             }
         }
@@ -66,10 +66,10 @@ class LogLengthTest {
         try (var log = open()) {
             var member = new Member(log);
             for (int i = 0; i < 50; i++) {
-                member.handle(Event.TICK);
+                member.handle(EngineEvent.TICK);
             }
             for (int i = 0; i < commands; i++) {
-                member.handle(new Event.Propose(Bytes.utf8(LARGE), _ -> {}));
+                member.handle(new EngineEvent.Propose(Bytes.utf8(LARGE), _ -> {}));
             }
         }
     }
@@ -80,19 +80,19 @@ class LogLengthTest {
 
     /** An engine whose work is done at once. */
     private final class Member {
-        private final Deque<Event> events = new ArrayDeque<>();
-        private final LogWork logWork;
-        private final ApplyWork applyWork = new ApplyWork(machine, machine.recovered());
-        private final Deque<LogWork.Task> log = new ArrayDeque<>();
-        private final Deque<ApplyWork.Task> apply = new ArrayDeque<>();
+        private final Deque<EngineEvent> events = new ArrayDeque<>();
+        private final LogWorker logWork;
+        private final ApplyWorker applyWork = new ApplyWorker(machine, machine.recovered());
+        private final Deque<LogWorker.Task> log = new ArrayDeque<>();
+        private final Deque<ApplyWorker.Task> apply = new ArrayDeque<>();
         private final EngineLoop engine;
 
         Member(Wal wal) throws IOException {
-            logWork = new LogWork(wal);
-            var state = Replay.into(machine.recovered(), wal, applyWork::run);
+            logWork = new LogWorker(wal);
+            var state = LogReplay.into(machine.recovered(), wal, applyWork::run);
             var ports =
                     new EnginePorts(
-                            new Nowhere(), log::add, apply::add, _ -> {}, machine, new Nobody());
+                            new NoTransport(), log::add, apply::add, _ -> {}, machine, new NoFailure());
             var usual = RaftLimits.DEFAULTS;
             var limits =
                     new RaftLimits(
@@ -107,10 +107,10 @@ class LogLengthTest {
             var config = EngineConfig.defaults(new RaftConfig(SELF, 10, 1, true, true, limits));
             engine =
                     new EngineLoop(
-                            config, ports, new SplittableRandom(1), Recovery.start(wal, state));
+                            config, ports, new SplittableRandom(1), RaftRecovery.start(wal, state));
         }
 
-        void handle(Event event) throws IOException {
+        void handle(EngineEvent event) throws IOException {
             events.add(event);
             while (!events.isEmpty()) {
                 engine.handle(events.remove());
@@ -128,9 +128,9 @@ class LogLengthTest {
     /**
  * A transport that does nothing, since there is no other member.
  */
-    private static final class Nowhere implements Transport {
+    private static final class NoTransport implements RaftTransport {
         @Override
-        public void send(MemberId to, Message message) {}
+        public void send(MemberId to, RaftMessage message) {}
 
         @Override
         public void membershipChanged(Membership membership) {}
@@ -139,7 +139,7 @@ class LogLengthTest {
     /**
  * A handler for a run in which nothing may fail.
  */
-    private static final class Nobody implements FatalHandler {
+    private static final class NoFailure implements FatalHandler {
         @Override
         public void failed(String what, Throwable cause) {
             throw new AssertionError(what, cause);

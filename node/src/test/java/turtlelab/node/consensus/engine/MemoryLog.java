@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.log.LogStore;
@@ -14,7 +14,7 @@ import turtlelab.node.consensus.log.LogStore;
  * An in-memory log that outlives an engine and can be made to fail.
  */
 public final class MemoryLog implements LogStore {
-    private final List<Entry> entries = new ArrayList<>();
+    private final List<RaftEntry> entries = new ArrayList<>();
     private HardState hardState = HardState.INITIAL;
     private LogPosition start = LogPosition.ORIGIN;
     private volatile boolean broken;
@@ -30,10 +30,10 @@ public final class MemoryLog implements LogStore {
 
     /** There is nothing to add: all entries are in memory. */
     @Override
-    public void replay(long from, Consumer<Entry> reader) {}
+    public void replay(long from, Consumer<RaftEntry> reader) {}
 
     @Override
-    public synchronized void append(@Nullable HardState newHardState, List<Entry> added)
+    public synchronized void append(@Nullable HardState newHardState, List<RaftEntry> added)
             throws IOException {
         check();
         hardState = newHardState == null ? hardState : newHardState;

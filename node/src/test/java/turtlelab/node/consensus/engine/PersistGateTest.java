@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Message.AppendAccepted;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftMessage.AppendAccepted;
 
 final class PersistGateTest {
     private static final MemberId ME = new MemberId(1);
@@ -14,9 +14,9 @@ final class PersistGateTest {
     private final PersistGate gate = new PersistGate();
 
     @Test
-    void aMessageLeavesWhenEverythingBeforeItIsSynced() {
-        gate.handedOut(1);
-        gate.handedOut(2);
+    void aMessageIsSentWhenEverythingBeforeItIsSynced() {
+        gate.submitted(1);
+        gate.submitted(2);
         gate.hold(vote());
         gate.persisted(1);
         assertThat(gate.release()).isEmpty();
@@ -26,13 +26,13 @@ final class PersistGateTest {
     }
 
     @Test
-    void withNothingUnderWayItLeavesAtOnce() {
+    void withNoPendingWriteItIsSentAtOnce() {
         gate.hold(vote());
         assertThat(gate.release()).containsExactly(vote());
     }
 
     @Test
-    void ofAcknowledgementsInARowOnlyTheFurthestLeaves() {
+    void ofConsecutiveAcknowledgementsOnlyTheHighestIsSent() {
         gate.hold(accepted(1, 5));
         gate.hold(accepted(1, 7));
         gate.hold(vote());
@@ -42,11 +42,11 @@ final class PersistGateTest {
                 .containsExactly(accepted(1, 7), vote(), accepted(1, 8), accepted(2, 9));
     }
 
-    private static Message vote() {
-        return new Message.VoteAnswer(ME, LEADER, 3, true);
+    private static RaftMessage vote() {
+        return new RaftMessage.VoteResponse(ME, LEADER, 3, true);
     }
 
-    private static Message accepted(long term, long match) {
+    private static RaftMessage accepted(long term, long match) {
         return new AppendAccepted(ME, LEADER, term, match);
     }
 }

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 
 /**
  * Tests a snapshot over a low-bandwidth FIFO link that all of the leader's messages to the follower share. A tick is 10 ms.
@@ -22,9 +22,9 @@ final class SlowLinkTest {
     private static final int MESSAGE_BYTES = 100;
 
     private final byte[] state = new byte[1_000_000];
-    private final SnapshotEnd leader = new SnapshotEnd(1, state);
-    private final SnapshotEnd follower = new SnapshotEnd(2, new byte[0]);
-    private final Deque<OnItsWay> link = new ArrayDeque<>();
+    private final SnapshotPeerFixture leader = new SnapshotPeerFixture(1, state);
+    private final SnapshotPeerFixture follower = new SnapshotPeerFixture(2, new byte[0]);
+    private final Deque<InFlight> link = new ArrayDeque<>();
     private double free;
     private long carried;
     private long latest;
@@ -32,11 +32,11 @@ final class SlowLinkTest {
     /**
  * A message with its send and arrival ticks.
  */
-    private record OnItsWay(Message message, long sent, double arrives) {}
+    private record InFlight(RaftMessage message, long sent, double arrives) {}
 
     SlowLinkTest() {
         new Random(1).nextBytes(state);
-        leader.traffic.leads(1);
+        leader.traffic.setLeaderTerm(1);
         leader.traffic.wanted(FOLLOWER, 8);
     }
 
@@ -44,7 +44,7 @@ final class SlowLinkTest {
     @ParameterizedTest
     @ValueSource(ints = {200, 600, 2_500, 20_000})
     void nothingIsSentTwiceAndHeartbeatsComeInTime(int bytesPerTick) {
-        long ticks = carryAll(bytesPerTick, 1);
+        long ticks = transferAll(bytesPerTick, 1);
         assertThat(follower.installed()).isEqualTo(state);
         assertThat(carried).isLessThan(state.length * 12L / 10);
         assertThat(latest).as("heartbeat that took longest").isLessThan(ELECTION);
@@ -52,13 +52,13 @@ final class SlowLinkTest {
     }
 
     @Test
-    void aLinkThatIsLongAndNotSlowIsUsed() {
-        assertThat(carryAll(100_000, 15)).isLessThan(15 * ELECTION);
+    void aFastLinkWithHighLatencyIsUsedWell() {
+        assertThat(transferAll(100_000, 15)).isLessThan(15 * ELECTION);
         assertThat(follower.installed()).isEqualTo(state);
     }
 
     /** The number of ticks it took. */
-    private long carryAll(int bytesPerTick, int latency) {
+    private long transferAll(int bytesPerTick, int latency) {
         long now = 0;
         while (follower.installed().length == 0 && now < 20_000) {
             now++;
@@ -66,7 +66,7 @@ final class SlowLinkTest {
             follower.traffic.tick();
             leader.work();
             if (now % HEARTBEAT == 0) {
-                leader.sent.add(new Message.Heartbeat(LEADER, FOLLOWER, 1, 0, now));
+                leader.sent.add(new RaftMessage.Heartbeat(LEADER, FOLLOWER, 1, 0, now));
             }
             send(now, bytesPerTick, latency);
             arrive(now);
@@ -80,17 +80,17 @@ final class SlowLinkTest {
     private void send(long now, int bytesPerTick, int latency) {
         while (!leader.sent.isEmpty()) {
             var message = leader.sent.removeFirst();
-            int data = message instanceof Message.SnapshotChunk it ? it.data().length() : 0;
+            int data = message instanceof RaftMessage.SnapshotChunk it ? it.data().length() : 0;
             free = Math.max(free, (double) now) + (double) (data + MESSAGE_BYTES) / bytesPerTick;
-            carried += data + (message instanceof Message.Heartbeat ? 0 : MESSAGE_BYTES);
-            link.add(new OnItsWay(message, now, free + latency));
+            carried += data + (message instanceof RaftMessage.Heartbeat ? 0 : MESSAGE_BYTES);
+            link.add(new InFlight(message, now, free + latency));
         }
     }
 
     private void arrive(long now) {
         while (!link.isEmpty() && link.getFirst().arrives() <= now) {
             var arrived = link.removeFirst();
-            if (arrived.message() instanceof Message.Heartbeat) {
+            if (arrived.message() instanceof RaftMessage.Heartbeat) {
                 latest = Math.max(latest, now - arrived.sent());
             } else {
                 follower.traffic.received(arrived.message());

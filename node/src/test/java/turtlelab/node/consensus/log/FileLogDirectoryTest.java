@@ -2,9 +2,9 @@ package turtlelab.node.consensus.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.consensus.log.WalLab.entries;
-import static turtlelab.node.consensus.log.WalLab.entry;
-import static turtlelab.node.consensus.log.WalLab.state;
+import static turtlelab.node.consensus.log.WalFixtures.entries;
+import static turtlelab.node.consensus.log.WalFixtures.entry;
+import static turtlelab.node.consensus.log.WalFixtures.state;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,7 +25,7 @@ class FileLogDirectoryTest {
     }
 
     @Test
-    void aLogOnTheRealDiskIsFoundAgain() throws IOException {
+    void aLogOnTheRealDiskIsRecovered() throws IOException {
         try (var wal = open()) {
             for (int i = 1; i <= 400; i++) {
                 wal.append(i % 7 == 0 ? state(1, i) : null, List.of(entry(i, 1, 500)));

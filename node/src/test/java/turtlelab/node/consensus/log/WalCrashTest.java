@@ -1,19 +1,19 @@
 package turtlelab.node.consensus.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static turtlelab.node.consensus.log.WalLab.entries;
-import static turtlelab.node.consensus.log.WalLab.open;
-import static turtlelab.node.consensus.log.WalLab.state;
+import static turtlelab.node.consensus.log.WalFixtures.entries;
+import static turtlelab.node.consensus.log.WalFixtures.open;
+import static turtlelab.node.consensus.log.WalFixtures.state;
 
 import java.io.IOException;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.sim.disk.DiskFaults;
+import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
 /**
@@ -23,7 +23,7 @@ class WalCrashTest {
     private int torn;
 
     @Test
-    void aCrashAtAnyStepOfALogsLifeLosesNothingSynced() throws IOException {
+    void aCrashAtAnyStepLosesNothingSynced() throws IOException {
         var steps = 0;
         for (int step = 1; !survives(step, 0); step++) {
             for (int seed = 1; seed < 20; seed++) {
@@ -45,32 +45,32 @@ class WalCrashTest {
         disk.setFaults(
                 _ -> {
                     if (++steps[0] == crashAt) {
-                        throw new PowerCut();
+                        throw new PowerLossException();
                     }
                 });
-        var scene = "crash at step %d, seed %d".formatted(crashAt, seed);
+        var context = "crash at step %d, seed %d".formatted(crashAt, seed);
         try {
-            live(disk, model);
+            runLifecycle(disk, model);
             return true;
-        } catch (PowerCut _) {
-            recover(disk, model, new SplittableRandom(seed), scene);
+        } catch (PowerLossException _) {
+            recover(disk, model, new SplittableRandom(seed), context);
             return false;
         }
     }
 
-    private static void live(SimulatedDisk disk, WalModel model) throws IOException {
+    private static void runLifecycle(SimulatedDisk disk, WalModel model) throws IOException {
         try (var wal = open(disk)) {
-            var pen = new Pen(wal, model);
-            pen.append(state(1, 0), entries(1, 3, 1));
-            pen.sync();
-            pen.append(null, entries(4, 40, 1));
-            pen.append(state(2, 5), entries(30, 80, 2));
-            pen.sync();
-            pen.release(60);
-            pen.append(state(2, 70), List.of());
-            pen.restart(new LogPosition(75, 3), state(3, 75));
-            pen.append(null, entries(76, 79, 3));
-            pen.sync();
+            var writer = new MirroredWriter(wal, model);
+            writer.append(state(1, 0), entries(1, 3, 1));
+            writer.sync();
+            writer.append(null, entries(4, 40, 1));
+            writer.append(state(2, 5), entries(30, 80, 2));
+            writer.sync();
+            writer.release(60);
+            writer.append(state(2, 70), List.of());
+            writer.restart(new LogPosition(75, 3), state(3, 75));
+            writer.append(null, entries(76, 79, 3));
+            writer.sync();
         }
         try (var wal = open(disk)) {
             wal.append(null, entries(80, 80, 3));
@@ -80,59 +80,59 @@ class WalCrashTest {
     }
 
     @Test
-    void randomLivesWithManyCrashesLoseNothingSynced() throws IOException {
+    void randomRunsWithManyCrashesLoseNothingSynced() throws IOException {
         for (int seed = 1; seed <= 300; seed++) {
-            randomLife(seed);
+            randomRun(seed);
         }
         assertThat(torn).as("torn tails met").isGreaterThan(50);
     }
 
-    private void randomLife(int seed) throws IOException {
-        var chance = new SplittableRandom(seed);
+    private void randomRun(int seed) throws IOException {
+        var random = new SplittableRandom(seed);
         var disk = new SimulatedDisk();
         var model = new WalModel();
         for (int life = 0; life < 6; life++) {
             disk.setFaults(
                     _ -> {
-                        switch (chance.nextInt(120)) {
-                            case 0 -> throw new PowerCut();
+                        switch (random.nextInt(120)) {
+                            case 0 -> throw new PowerLossException();
                             case 1 -> throw new IOException("fails");
                             default -> {}
                         }
                     });
             try (var wal = open(disk)) {
                 wal.recovered();
-                var pen = new Pen(wal, model);
+                var writer = new MirroredWriter(wal, model);
                 for (int i = 0; i < 40; i++) {
-                    pen.randomStep(chance);
+                    writer.randomStep(random);
                 }
-            } catch (PowerCut | IOException _) {
+            } catch (PowerLossException | IOException _) {
                 // expected; the next iteration recovers
             }
-            recover(disk, model, chance, "seed " + seed + " life " + life);
+            recover(disk, model, random, "seed " + seed + " life " + life);
         }
     }
 
-    private void recover(SimulatedDisk disk, WalModel model, SplittableRandom chance, String scene)
+    private void recover(SimulatedDisk disk, WalModel model, SplittableRandom random, String context)
             throws IOException {
-        disk.setFaults(DiskFaults.NONE);
-        if (chance.nextInt(8) == 0) {
+        disk.setFaults(DiskFaultHook.NONE);
+        if (random.nextInt(8) == 0) {
             disk.kill();
         } else {
-            disk.losePower(chance);
+            disk.losePower(random);
         }
         try (var wal = open(disk)) {
-            torn += wal.cutTornTail() ? 1 : 0;
+            torn += wal.truncatedTornTail() ? 1 : 0;
             var found = wal.recovered();
-            model.check(found, scene);
-            model.take(found);
+            model.check(found, context);
+            model.resumeFrom(found);
         }
-        disk.losePower(chance);
+        disk.losePower(random);
         try (var wal = open(disk)) {
             var found = wal.recovered();
-            model.check(found, scene + ", once more");
-            assertThat(WalLab.readInParts(disk, chance.nextInt(2_000)))
-                    .as(scene + ", in parts")
+            model.check(found, context + ", once more");
+            assertThat(WalFixtures.readInParts(disk, random.nextInt(2_000)))
+                    .as(context + ", in parts")
                     .isEqualTo(found.entries());
         }
     }
@@ -140,8 +140,8 @@ class WalCrashTest {
     /**
  * A writer to both the log and the model. Started writes may survive; synced ones must.
  */
-    private record Pen(Wal wal, WalModel model) {
-        void append(@Nullable HardState hardState, List<Entry> entries) throws IOException {
+    private record MirroredWriter(Wal wal, WalModel model) {
+        void append(@Nullable HardState hardState, List<RaftEntry> entries) throws IOException {
             model.append(hardState, entries);
             wal.append(hardState, entries);
         }
@@ -162,30 +162,30 @@ class WalCrashTest {
             model.synced();
         }
 
-        void randomStep(SplittableRandom chance) throws IOException {
+        void randomStep(SplittableRandom random) throws IOException {
             var now = model.now();
             var last = now.last().index();
-            var term = Math.max(now.hardState().term(), 1) + (chance.nextInt(6) == 0 ? 1 : 0);
+            var term = Math.max(now.hardState().term(), 1) + (random.nextInt(6) == 0 ? 1 : 0);
             var floor = Math.max(now.start().index(), Math.min(last, now.hardState().commit()));
-            switch (chance.nextInt(12)) {
+            switch (random.nextInt(12)) {
                 case 0, 1, 2, 3, 4 -> {
                     var from =
-                            chance.nextInt(4) == 0
-                                    ? chance.nextLong(floor, last + 1) + 1
+                            random.nextInt(4) == 0
+                                    ? random.nextLong(floor, last + 1) + 1
                                     : last + 1;
-                    var to = from + chance.nextInt(chance.nextInt(10) == 0 ? 60 : 5);
+                    var to = from + random.nextInt(random.nextInt(10) == 0 ? 60 : 5);
                     append(
-                            chance.nextBoolean() ? state(term, floor) : null,
+                            random.nextBoolean() ? state(term, floor) : null,
                             entries(from, to, term));
                 }
-                case 5 -> append(state(term, chance.nextLong(floor, last + 1)), List.of());
+                case 5 -> append(state(term, random.nextLong(floor, last + 1)), List.of());
                 case 6 -> {
                     sync();
                     release(floor);
                 }
                 case 7 -> {
-                    if (chance.nextInt(6) == 0) {
-                        var to = new LogPosition(last + chance.nextInt(10), term);
+                    if (random.nextInt(6) == 0) {
+                        var to = new LogPosition(last + random.nextInt(10), term);
                         restart(to, state(term, to.index()));
                     }
                 }
@@ -197,7 +197,7 @@ class WalCrashTest {
     /**
  * A simulated power loss.
  */
-    private static final class PowerCut extends RuntimeException {
+    private static final class PowerLossException extends RuntimeException {
         private static final long serialVersionUID = 1L;
     }
 }

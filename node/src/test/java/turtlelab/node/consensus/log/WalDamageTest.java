@@ -2,11 +2,11 @@ package turtlelab.node.consensus.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.consensus.log.WalLab.entries;
-import static turtlelab.node.consensus.log.WalLab.entry;
-import static turtlelab.node.consensus.log.WalLab.open;
-import static turtlelab.node.consensus.log.WalLab.reopen;
-import static turtlelab.node.consensus.log.WalLab.state;
+import static turtlelab.node.consensus.log.WalFixtures.entries;
+import static turtlelab.node.consensus.log.WalFixtures.entry;
+import static turtlelab.node.consensus.log.WalFixtures.open;
+import static turtlelab.node.consensus.log.WalFixtures.reopen;
+import static turtlelab.node.consensus.log.WalFixtures.state;
 
 import java.io.IOException;
 import java.util.Arrays;
@@ -71,7 +71,7 @@ class WalDamageTest {
     }
 
     @Test
-    void aRecordBehindATornOneOfTheSameSyncIsCutToo() throws IOException {
+    void aRecordAfterATornOneOfTheSameSyncIsTruncatedToo() throws IOException {
         disk.wipe();
         try (var wal = open(disk)) {
             wal.append(state(1, 0), List.of(entry(1, 1)));
@@ -94,7 +94,7 @@ class WalDamageTest {
                 var flipped = whole.clone();
                 flipped[at] ^= (byte) mask;
                 // a flipped bit at the next record's marker position is not a torn write either
-                if (at < end(whole) || at == end(whole) + Frame.HEADER - 1) {
+                if (at < end(whole) || at == end(whole) + WalFrame.HEADER - 1) {
                     assertRefused(flipped, "byte %d ^ %d".formatted(at, mask));
                 } else {
                     disk.overwrite(FIRST, flipped);
@@ -131,7 +131,7 @@ class WalDamageTest {
     }
 
     @Test
-    void segmentsInEachOthersPlaceAreRefused() throws IOException {
+    void swappedSegmentsAreRejected() throws IOException {
         try (var wal = open(disk)) {
             wal.append(state(1, 0), entries(1, 120, 1));
         }

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.log.LogStore.Recovered;
@@ -27,7 +27,7 @@ final class WalModel {
         return possible.getLast();
     }
 
-    void append(@Nullable HardState hardState, List<Entry> entries) {
+    void append(@Nullable HardState hardState, List<RaftEntry> entries) {
         for (var entry : entries) {
             var now = now();
             var kept = now.entries().stream().filter(old -> old.index() < entry.index());
@@ -52,21 +52,21 @@ final class WalModel {
         released = Math.max(released, upTo);
     }
 
-    void check(Recovered found, String scene) {
+    void check(Recovered found, String context) {
         var readable = possible.stream().map(state -> state.from(released)).toList();
-        assertThat(readable).as(scene).contains(State.of(found).from(released));
+        assertThat(readable).as(context).contains(State.of(found).from(released));
     }
 
     /**
  * Continues from the recovered state.
  */
-    void take(Recovered found) {
+    void resumeFrom(Recovered found) {
         possible.clear();
         possible.add(State.of(found));
     }
 
     /** A log's contents. */
-    record State(HardState hardState, LogPosition start, List<Entry> entries) {
+    record State(HardState hardState, LogPosition start, List<RaftEntry> entries) {
         static State of(Recovered found) {
             return new State(found.hardState(), found.start(), found.entries());
         }

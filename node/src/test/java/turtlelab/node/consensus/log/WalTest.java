@@ -2,11 +2,11 @@ package turtlelab.node.consensus.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static turtlelab.node.consensus.log.WalLab.entries;
-import static turtlelab.node.consensus.log.WalLab.entry;
-import static turtlelab.node.consensus.log.WalLab.open;
-import static turtlelab.node.consensus.log.WalLab.reopen;
-import static turtlelab.node.consensus.log.WalLab.state;
+import static turtlelab.node.consensus.log.WalFixtures.entries;
+import static turtlelab.node.consensus.log.WalFixtures.entry;
+import static turtlelab.node.consensus.log.WalFixtures.open;
+import static turtlelab.node.consensus.log.WalFixtures.reopen;
+import static turtlelab.node.consensus.log.WalFixtures.state;
 
 import java.io.IOException;
 import java.util.List;
@@ -16,7 +16,7 @@ import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.log.LogStore.Recovered;
-import turtlelab.node.sim.disk.DiskFaults;
+import turtlelab.node.sim.disk.DiskFaultHook;
 import turtlelab.node.sim.disk.SimulatedDisk;
 
 class WalTest {
@@ -30,7 +30,7 @@ class WalTest {
     }
 
     @Test
-    void whatWasAppendedIsFoundAgain() throws IOException {
+    void appendedEntriesAreRecovered() throws IOException {
         try (var wal = open(disk)) {
             wal.append(state(2, 0), entries(1, 3, 2));
             wal.append(null, entries(4, 5, 2));
@@ -77,7 +77,7 @@ class WalTest {
 
     @Test
     void aRecordLargerThanASegmentGetsALargerOne() throws IOException {
-        var large = entry(2, 1, 3 * WalLab.SEGMENT);
+        var large = entry(2, 1, 3 * WalFixtures.SEGMENT);
         try (var wal = open(disk)) {
             wal.append(null, List.of(entry(1, 1), large, entry(3, 1)));
         }
@@ -115,7 +115,7 @@ class WalTest {
     }
 
     @Test
-    void aRestartedLogBeginsBehindTheSnapshot() throws IOException {
+    void aRestartedLogBeginsAfterTheSnapshot() throws IOException {
         try (var wal = open(disk)) {
             wal.append(state(4, 10), entries(1, 100, 4));
             wal.restart(new LogPosition(70, 5), state(5, 70));
@@ -127,12 +127,12 @@ class WalTest {
     }
 
     @Test
-    void nothingIsTakenAfterAFailedSync() throws IOException {
+    void writesAreRejectedAfterAFailedSync() throws IOException {
         try (var wal = open(disk)) {
             wal.append(null, entries(1, 1, 1));
             disk.setFaults(failing("force"));
             assertThatThrownBy(wal::sync).hasMessageContaining("broken");
-            disk.setFaults(DiskFaults.NONE);
+            disk.setFaults(DiskFaultHook.NONE);
             assertThatThrownBy(wal::sync).hasMessageContaining("after an earlier failure");
             assertThatThrownBy(() -> wal.append(null, entries(2, 2, 1)))
                     .hasMessageContaining("after an earlier failure");
@@ -142,13 +142,13 @@ class WalTest {
 
     /** Linux forgets dirty pages when a sync fails, though they can still be read. */
     @Test
-    void whatAFailedSyncLeftInMemoryIsWrittenAgainBeforeItIsBelieved() throws IOException {
+    void dataLeftInThePageCacheByAFailedSyncIsRewritten() throws IOException {
         try (var wal = open(disk)) {
             wal.append(null, entries(1, 1, 1));
             disk.setFaults(failing("force"));
             assertThatThrownBy(wal::sync).isInstanceOf(IOException.class);
         }
-        disk.setFaults(DiskFaults.NONE);
+        disk.setFaults(DiskFaultHook.NONE);
         disk.kill();
         var seen = reopen(disk);
         disk.losePower(new SplittableRandom(1));
@@ -167,7 +167,7 @@ class WalTest {
         assertThat(reopen(disk).hardState()).isEqualTo(new HardState(3, MemberId.NONE, 1));
     }
 
-    private static DiskFaults failing(String operation) {
+    private static DiskFaultHook failing(String operation) {
         return next -> {
             if (next.startsWith(operation)) {
                 throw new IOException("broken disk");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** Healthy members keep running and keep their data when member 2 has lost synced writes. */
 class DamagedPeerTest {
-    private final Conversation cluster = new Conversation();
+    private final ScriptedCluster cluster = new ScriptedCluster();
 
     @Test
     void aLeaderIgnoresAnAcknowledgementBeyondItsLog() {

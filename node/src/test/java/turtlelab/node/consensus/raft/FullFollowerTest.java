@@ -7,10 +7,10 @@ import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 
 /** A follower that applies slowly holds a bounded part of the log in memory. */
 class FullFollowerTest {
@@ -24,7 +24,7 @@ class FullFollowerTest {
                     RaftConfig.defaults(SELF).withLimits(SMALL),
                     RaftRules.STRICT,
                     new SplittableRandom(1),
-                    RaftStart.NOTHING);
+                    RaftInitialState.NOTHING);
 
     @Test
     void entriesWaitUntilSomeAreApplied() {
@@ -35,7 +35,7 @@ class FullFollowerTest {
         assertThat(most).isBetween(10L, 40L);
         assertThat(follower.log().bytes()).isLessThan(SMALL.heldBytes() + 200);
 
-        follower.step(new Input.Applied(most, Membership.EMPTY));
+        follower.step(new RaftInput.Applied(most, Membership.EMPTY));
         follower.ready();
         append();
         assertThat(follower.log().lastIndex()).isEqualTo(most + 1);
@@ -44,12 +44,12 @@ class FullFollowerTest {
     /** The next entry that the follower lacks, committed already. */
     private void append() {
         var last = follower.log().last();
-        var entry = new Entry(last.index() + 1, 1, EntryKind.COMMAND, Bytes.utf8("x".repeat(50)));
+        var entry = new RaftEntry(last.index() + 1, 1, EntryKind.COMMAND, Bytes.utf8("x".repeat(50)));
         follower.step(
-                new Input.Received(
-                        new Message.Append(LEADER, SELF, 1, last, List.of(entry), entry.index())));
+                new RaftInput.Received(
+                        new RaftMessage.AppendEntries(LEADER, SELF, 1, last, List.of(entry), entry.index())));
         for (var task : follower.ready().disk()) {
-            follower.step(new Input.Persisted(task.number()));
+            follower.step(new RaftInput.Persisted(task.number()));
         }
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Transfers at awkward moments. The election timeout is ten ticks. */
 class LeadershipTransferTest {
-    private final Conversation cluster = new Conversation();
+    private final ScriptedCluster cluster = new ScriptedCluster();
 
     @ParameterizedTest
     @ValueSource(ints = {9, 10, 11, 20})

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
@@ -24,14 +24,14 @@ final class ReplicationTest {
     private static final RaftLimits SMALL = new RaftLimits(1, 2, 1000, 1000, 1000, 1, 1000, 1);
 
     private final Membership membership = membership();
-    private final Core core = core();
-    private final Replication replication = new Replication(core);
+    private final RaftState state = state();
+    private final Replication replication = new Replication(state);
 
     /**
  * All in-flight appends were lost and the log was truncated past them. Without a new probe, the follower would never be sent anything again.
  */
     @Test
-    void aFollowerWhoseLostWindowWasCutOffGetsASnapshot() {
+    void aFollowerWhoseLostAppendsWereTruncatedGetsASnapshot() {
         append(1);
         replication.flush();
         follower().accepted(1, 0);
@@ -39,37 +39,37 @@ final class ReplicationTest {
         replication.flush();
         assertThat(follower().maySend()).isFalse();
 
-        core.commitTo(10);
-        core.applied(10, membership);
-        core.trim(1);
-        assertThat(core.log.term(follower().next() - 1)).isNegative();
+        state.commitTo(10);
+        state.applied(10, membership);
+        state.trim(1);
+        assertThat(state.log.term(follower().next() - 1)).isNegative();
 
         replication.tick();
         replication.tick();
         replication.flush();
-        var ready = core.out.take(List.of(), List.of(), null);
+        var ready = state.out.take(List.of(), List.of(), null);
         assertThat(ready.snapshotsWanted()).containsExactly(FOLLOWER);
     }
 
     private Progress follower() {
         var progress = replication.of(FOLLOWER);
-        progress.heard();
+        progress.markActive();
         return progress;
     }
 
     private void append(long upTo) {
-        while (core.log.lastIndex() < upTo) {
-            var index = core.log.lastIndex() + 1;
-            core.append(new Entry(index, 1, EntryKind.COMMAND, Bytes.utf8("x")));
+        while (state.log.lastIndex() < upTo) {
+            var index = state.log.lastIndex() + 1;
+            state.append(new RaftEntry(index, 1, EntryKind.COMMAND, Bytes.utf8("x")));
         }
     }
 
-    private Core core() {
+    private RaftState state() {
         var config = new RaftConfig(LEADER, 10, 1, true, true, SMALL);
         var applied = new AppliedState(LogPosition.ORIGIN, membership);
         var hardState = new HardState(1, LEADER, 0);
-        var start = new RaftStart(hardState, LogPosition.ORIGIN, List.of(), applied);
-        return new Core(config, RaftRules.STRICT, new SplittableRandom(1), start);
+        var start = new RaftInitialState(hardState, LogPosition.ORIGIN, List.of(), applied);
+        return new RaftState(config, RaftRules.STRICT, new SplittableRandom(1), start);
     }
 
     private static Membership membership() {

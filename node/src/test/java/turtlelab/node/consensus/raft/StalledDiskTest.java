@@ -8,10 +8,10 @@ import org.junit.jupiter.api.Test;
 
 /** A leader whose WAL makes no progress. The election timeout is ten ticks. */
 class StalledDiskTest {
-    private final Conversation cluster = new Conversation();
+    private final ScriptedCluster cluster = new ScriptedCluster();
 
     @Test
-    void itHandsOverAfterAnElectionTimeout() {
+    void itTransfersLeadershipAfterAnElectionTimeout() {
         run("nodes 3", "elect 1", "hold-disk 1", "propose 1 x", "deliver");
         assertThat(run("tick 1 9", "deliver", "tick 1 1", "deliver"))
                 .contains("2 is LEADER in term 3, leader 2");

@@ -14,31 +14,31 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.SnapshotMark;
-import turtlelab.node.consensus.SnapshotReader;
-import turtlelab.node.consensus.SnapshotWriter;
+import turtlelab.node.consensus.RaftSnapshotMeta;
+import turtlelab.node.consensus.RaftSnapshotReader;
+import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.consensus.engine.ApplyWork;
-import turtlelab.node.consensus.engine.Event;
-import turtlelab.node.replica.HandTime;
+import turtlelab.node.consensus.engine.ApplyWorker;
+import turtlelab.node.consensus.engine.EngineEvent;
+import turtlelab.node.replica.ManualNodeTime;
 
 /**
  * Tests whether entries are applied inline or on the executor.
  */
 final class ApplierTest {
-    private static final String LANE = "apply";
+    private static final String APPLY_THREAD = "apply";
 
-    private final HandTime time = new HandTime();
-    private final TellingMachine machine = new TellingMachine();
-    private final BlockingQueue<Event> done = new LinkedBlockingQueue<>();
+    private final ManualNodeTime time = new ManualNodeTime();
+    private final RecordingMachine machine = new RecordingMachine();
+    private final BlockingQueue<EngineEvent> done = new LinkedBlockingQueue<>();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final Applier applier =
             new Applier(
-                    new ApplyWork(machine, StateMachine.AppliedState.NOTHING),
+                    new ApplyWorker(machine, StateMachine.AppliedState.NOTHING),
                     machine,
                     time,
                     done::add,
@@ -56,37 +56,37 @@ final class ApplierTest {
     }
 
     @Test
-    void aLoneQuickEntryIsAppliedByWhoAsks() throws Exception {
+    void aSingleQuickEntryIsAppliedInline() throws Exception {
         applier.start();
-        awaitQuiet();
+        awaitInline();
         apply(1, true);
         awaitDone();
         assertThat(machine.appliers.getLast()).isEqualTo(Thread.currentThread().getName());
     }
 
     @Test
-    void severalEntriesAreLeftToTheLane() throws Exception {
+    void severalEntriesGoToTheExecutor() throws Exception {
         applier.start();
-        awaitQuiet();
+        awaitInline();
         apply(2, true);
         awaitDone();
-        assertThat(machine.appliers.getLast()).isEqualTo(LANE);
+        assertThat(machine.appliers.getLast()).isEqualTo(APPLY_THREAD);
     }
 
     @Test
-    void anEntryThatMayTakeLongIsLeftToTheLane() throws Exception {
+    void anEntryThatMayBeSlowGoesToTheExecutor() throws Exception {
         applier.start();
-        awaitQuiet();
+        awaitInline();
         machine.quick = false;
         apply(1, true);
         awaitDone();
-        assertThat(machine.appliers.getLast()).isEqualTo(LANE);
+        assertThat(machine.appliers.getLast()).isEqualTo(APPLY_THREAD);
     }
 
     @Test
-    void whoHasSomethingElseToDoGetsOneTurnForIt() throws Exception {
+    void aBusyCallerDefersApplyingOnce() throws Exception {
         applier.start();
-        awaitQuiet();
+        awaitInline();
         apply(1, false);
         assertThat(done).isEmpty();
         applier.dispatch(true);
@@ -96,25 +96,25 @@ final class ApplierTest {
         apply(1, false);
         applier.dispatch(false);
         awaitDone();
-        assertThat(machine.appliers.getLast()).isEqualTo(LANE);
+        assertThat(machine.appliers.getLast()).isEqualTo(APPLY_THREAD);
     }
 
     @Test
-    void aStateThatWasSlowIsLeftToTheLaneUntilItIsQuickAgain() throws Exception {
+    void aSlowStateMachineUsesTheExecutorUntilItIsQuickAgain() throws Exception {
         applier.start();
-        awaitQuiet();
+        awaitInline();
         machine.nanos = LogWriter.QUICK_NANOS;
         apply(1, true);
         awaitDone();
         machine.nanos = 0;
         apply(1, true);
         awaitDone();
-        assertThat(machine.appliers.getLast()).isEqualTo(LANE);
-        awaitQuiet();
+        assertThat(machine.appliers.getLast()).isEqualTo(APPLY_THREAD);
+        awaitInline();
     }
 
     @Test
-    void whatTheLaneHasYetToDoComesFirst() throws Exception {
+    void workQueuedOnTheExecutorComesFirst() throws Exception {
         apply(1, true); // the executor has not started, so it stays busy
         apply(1, true);
         assertThat(machine.applied).isEmpty();
@@ -124,35 +124,35 @@ final class ApplierTest {
         }
     }
 
-    private void apply(int entries, boolean quiet) {
+    private void apply(int entries, boolean idle) {
         var batch =
                 LongStream.range(0, entries)
-                        .mapToObj(_ -> new Entry(++index, 1, EntryKind.COMMAND, Bytes.EMPTY))
+                        .mapToObj(_ -> new RaftEntry(++index, 1, EntryKind.COMMAND, Bytes.EMPTY))
                         .toList();
-        applier.accept(new ApplyWork.Task.Apply(batch));
-        applier.dispatch(quiet);
+        applier.accept(new ApplyWorker.Task.Apply(batch));
+        applier.dispatch(idle);
     }
 
     /**
  * Applies until it happens inline, which it must once the executor is idle.
  */
-    private void awaitQuiet() throws InterruptedException {
-        var deadline = Time.SYSTEM.deadline(Duration.ofSeconds(10));
+    private void awaitInline() throws InterruptedException {
+        var deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(10));
         do {
             apply(1, true);
             awaitDone();
-        } while (machine.appliers.getLast().equals(LANE) && !Time.SYSTEM.isPast(deadline));
+        } while (machine.appliers.getLast().equals(APPLY_THREAD) && !TimeSource.SYSTEM.isPast(deadline));
         assertThat(machine.appliers.getLast()).isEqualTo(Thread.currentThread().getName());
     }
 
     private void awaitDone() throws InterruptedException {
-        assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(Event.Applied.class);
+        assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(EngineEvent.Applied.class);
     }
 
     /**
  * A state machine that records the applying thread and has a configurable latency.
  */
-    private final class TellingMachine implements StateMachine {
+    private final class RecordingMachine implements StateMachine {
         private final List<Long> applied = Collections.synchronizedList(new ArrayList<>());
         private final List<String> appliers = Collections.synchronizedList(new ArrayList<>());
         private volatile boolean quick = true;
@@ -164,19 +164,19 @@ final class ApplierTest {
         }
 
         @Override
-        public boolean isQuick(Entry entry) {
+        public boolean isQuick(RaftEntry entry) {
             return quick;
         }
 
         @Override
-        public void apply(Entry entry) {
+        public void apply(RaftEntry entry) {
             applied.add(entry.index());
             appliers.add(Thread.currentThread().getName());
-            time.pass(Duration.ofNanos(nanos));
+            time.advance(Duration.ofNanos(nanos));
         }
 
         @Override
-        public void changeMembership(Entry entry, AppliedChange change, Membership membership) {
+        public void changeMembership(RaftEntry entry, AppliedChange change, Membership membership) {
             throw new AssertionError("no change was asked for");
         }
 
@@ -189,12 +189,12 @@ final class ApplierTest {
         }
 
         @Override
-        public SnapshotReader capture() throws IOException {
+        public RaftSnapshotReader capture() throws IOException {
             throw new IOException("no image was asked for");
         }
 
         @Override
-        public SnapshotWriter receive(SnapshotMark mark) throws IOException {
+        public RaftSnapshotWriter receive(RaftSnapshotMeta mark) throws IOException {
             throw new IOException("no image was offered");
         }
 

@@ -16,26 +16,26 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.consensus.FatalHandler;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.engine.Bootstrap;
+import turtlelab.node.consensus.engine.RaftBootstrap;
 import turtlelab.node.consensus.engine.EngineConfig;
 import turtlelab.node.consensus.engine.ListMachine;
 import turtlelab.node.consensus.engine.MemoryLog;
-import turtlelab.node.consensus.engine.Transport;
+import turtlelab.node.consensus.engine.RaftTransport;
 import turtlelab.node.consensus.raft.RaftConfig;
 import turtlelab.node.consensus.raft.RaftLimits;
-import turtlelab.node.consensus.wire.MalformedMessage;
+import turtlelab.node.consensus.wire.MalformedMessageException;
 import turtlelab.node.consensus.wire.MessageCodec;
 
 /**
  * A cluster of threaded engines in one JVM. Messages pass through the codec; nodes can be isolated.
  */
 final class LocalCluster implements AutoCloseable {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private final Map<MemberId, Member> members = new TreeMap<>();
     private final Map<MemberId, RaftConsensus> running = new ConcurrentHashMap<>();
@@ -52,21 +52,21 @@ final class LocalCluster implements AutoCloseable {
         for (int i = 1; i <= size; i++) {
             peers.add(new Peer(new MemberId(i), List.of("http://n" + i), false));
         }
-        var entries = Bootstrap.entries(peers);
+        var entries = RaftBootstrap.entries(peers);
         for (var peer : peers) {
-            var member = new Member(new MemoryLog(), new ListMachine(), new Fate());
-            Bootstrap.write(member.log(), entries);
+            var member = new Member(new MemoryLog(), new ListMachine(), new FatalRecorder());
+            RaftBootstrap.write(member.log(), entries);
             members.put(peer.id(), member);
             start(peer.id());
         }
     }
 
-    record Member(MemoryLog log, ListMachine machine, Fate fate) {}
+    record Member(MemoryLog log, ListMachine machine, FatalRecorder fatal) {}
 
     /**
  * A handler that records a node's fatal error.
  */
-    static final class Fate implements FatalHandler {
+    static final class FatalRecorder implements FatalHandler {
         private final CountDownLatch failed = new CountDownLatch(1);
         private final CountDownLatch removed = new CountDownLatch(1);
 
@@ -81,13 +81,13 @@ final class LocalCluster implements AutoCloseable {
         }
 
         boolean awaitFailed() throws InterruptedException {
-            return failed.await(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+            return failed.await(TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         }
     }
 
     /** Adds a node with nothing on disk. */
     void join(MemberId id) throws IOException {
-        members.put(id, new Member(new MemoryLog(), new ListMachine(), new Fate()));
+        members.put(id, new Member(new MemoryLog(), new ListMachine(), new FatalRecorder()));
         start(id);
     }
 
@@ -96,16 +96,16 @@ final class LocalCluster implements AutoCloseable {
         var limits = RaftLimits.DEFAULTS.retaining(kept);
         var raft = new RaftConfig(id, 50, 5, true, true, limits);
         var config = EngineConfig.defaults(raft).withSnapshots(64, kept);
-        var clockwork =
-                new Clockwork(Time.SYSTEM, Duration.ofMillis(4), new SplittableRandom(++seed));
-        var parts =
-                new RaftConsensus.Parts(
+        var engineRuntime =
+                new EngineRuntime(TimeSource.SYSTEM, Duration.ofMillis(4), new SplittableRandom(++seed));
+        var dependencies =
+                new RaftConsensus.Dependencies(
                         member.log(),
                         member.machine(),
-                        new Wire(),
-                        member.fate(),
+                        new LocalTransport(),
+                        member.fatal(),
                         new ParkingThread());
-        var consensus = RaftConsensus.open(config, clockwork, parts);
+        var consensus = RaftConsensus.open(config, engineRuntime, dependencies);
         running.put(id, consensus);
         consensus.start();
     }
@@ -115,7 +115,7 @@ final class LocalCluster implements AutoCloseable {
         running.remove(id);
     }
 
-    void cutOff(MemberId id) {
+    void isolate(MemberId id) {
         cutOff.add(id);
     }
 
@@ -145,10 +145,10 @@ final class LocalCluster implements AutoCloseable {
  * Waits for the described condition, with a timeout.
  */
     void await(BooleanSupplier condition, String what) {
-        long deadline = Time.SYSTEM.deadline(PATIENCE);
+        long deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
         while (!condition.getAsBoolean()) {
-            if (Time.SYSTEM.isPast(deadline)) {
-                throw new AssertionError("no " + what + " within " + PATIENCE);
+            if (TimeSource.SYSTEM.isPast(deadline)) {
+                throw new AssertionError("no " + what + " within " + TIMEOUT);
             }
             LockSupport.parkNanos(2_000_000);
         }
@@ -180,16 +180,16 @@ final class LocalCluster implements AutoCloseable {
         return null;
     }
 
-    private final class Wire implements Transport {
+    private final class LocalTransport implements RaftTransport {
         @Override
-        public void send(MemberId to, Message message) {
+        public void send(MemberId to, RaftMessage message) {
             var receiver = running.get(to);
             if (receiver == null || cutOff.contains(to) || cutOff.contains(message.from())) {
                 return;
             }
             try {
                 receiver.received(MessageCodec.decode(MessageCodec.encode(message)));
-            } catch (MalformedMessage e) {
+            } catch (MalformedMessageException e) {
                 throw new AssertionError(e);
             }
         }

@@ -16,29 +16,29 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.consensus.engine.Event;
-import turtlelab.node.consensus.engine.LogWork;
+import turtlelab.node.consensus.engine.EngineEvent;
+import turtlelab.node.consensus.engine.LogWorker;
 import turtlelab.node.consensus.log.LogStore;
 import turtlelab.node.consensus.raft.log.DiskTask;
-import turtlelab.node.replica.HandTime;
+import turtlelab.node.replica.ManualNodeTime;
 
 /**
  * Tests whether the log is written inline or on the executor.
  */
 final class LogWriterTest {
-    private static final String LANE = "wal";
+    private static final String WAL_THREAD = "wal";
 
-    private final HandTime time = new HandTime();
-    private final TellingLog log = new TellingLog();
-    private final BlockingQueue<Event> done = new LinkedBlockingQueue<>();
+    private final ManualNodeTime time = new ManualNodeTime();
+    private final RecordingLog log = new RecordingLog();
+    private final BlockingQueue<EngineEvent> done = new LinkedBlockingQueue<>();
     private final List<String> failures = Collections.synchronizedList(new ArrayList<>());
     private final LogWriter writer =
             new LogWriter(
-                    new LogWork(log), time, done::add, 16, (thread, _) -> failures.add(thread));
+                    new LogWorker(log), time, done::add, 16, (thread, _) -> failures.add(thread));
     private long number;
 
     @AfterEach
@@ -47,11 +47,11 @@ final class LogWriterTest {
     }
 
     @Test
-    void theFirstWriteIsLeftToTheLaneSinceTheDiskIsUnknown() throws Exception {
+    void theFirstWriteGoesToTheExecutorSinceDiskLatencyIsUnknown() throws Exception {
         writer.start();
         write(true);
         awaitDone(1);
-        assertThat(log.writers).containsExactly(LANE);
+        assertThat(log.writers).containsExactly(WAL_THREAD);
     }
 
     @Test
@@ -59,28 +59,28 @@ final class LogWriterTest {
         writer.start();
         write(true);
         awaitDone(1);
-        awaitQuiet(); // the executor reports before it is idle again
+        awaitInline(); // the executor reports before it is idle again
         assertThat(log.writers.getLast()).isEqualTo(Thread.currentThread().getName());
         assertThat(failures).isEmpty();
     }
 
     @Test
-    void aWriteBesideOtherWorkIsLeftToTheLane() throws Exception {
+    void aBusyCallersWriteGoesToTheExecutor() throws Exception {
         writer.start();
         write(true);
         awaitDone(1);
-        awaitQuiet();
+        awaitInline();
         write(false);
         awaitDone(1);
-        assertThat(log.writers.getLast()).isEqualTo(LANE);
+        assertThat(log.writers.getLast()).isEqualTo(WAL_THREAD);
     }
 
     @Test
-    void aDiskThatWasSlowIsLeftToTheLaneUntilItIsQuickAgain() throws Exception {
+    void aSlowDiskUsesTheExecutorUntilItIsQuickAgain() throws Exception {
         writer.start();
         write(true);
         awaitDone(1);
-        awaitQuiet();
+        awaitInline();
         log.syncNanos = LogWriter.QUICK_NANOS;
         write(true);
         awaitDone(1);
@@ -88,13 +88,13 @@ final class LogWriterTest {
         log.syncNanos = 0;
         write(true);
         awaitDone(1);
-        assertThat(log.writers.getLast()).isEqualTo(LANE);
-        awaitQuiet();
+        assertThat(log.writers.getLast()).isEqualTo(WAL_THREAD);
+        awaitInline();
         assertThat(log.writers.getLast()).isEqualTo(Thread.currentThread().getName());
     }
 
     @Test
-    void theLanesOwnWritesComeBeforeLaterOnes() throws Exception {
+    void writesQueuedOnTheExecutorComeFirst() throws Exception {
         write(true); // the executor has not started, so it stays busy
         write(true);
         assertThat(log.writers).isEmpty();
@@ -104,43 +104,43 @@ final class LogWriterTest {
     }
 
     @Test
-    void aFailureOnTheAskingThreadIsThrownThere() throws Exception {
+    void anInlineFailureIsThrownToTheCaller() throws Exception {
         writer.start();
         write(true);
         awaitDone(1);
-        awaitQuiet();
+        awaitInline();
         log.broken = true;
         assertThatThrownBy(() -> write(true)).isInstanceOf(IOException.class).hasMessage("broken");
         log.broken = false;
     }
 
-    private void write(boolean quiet) throws IOException {
+    private void write(boolean idle) throws IOException {
         var hardState = new HardState(++number, MemberId.NONE, 0);
-        writer.accept(new LogWork.Task.Persist(new DiskTask.Write(number, hardState, List.of())));
-        writer.dispatch(quiet);
+        writer.accept(new LogWorker.Task.Persist(new DiskTask.Write(number, hardState, List.of())));
+        writer.dispatch(idle);
     }
 
     /**
  * Writes until it happens inline, which it must once the executor is idle.
  */
-    private void awaitQuiet() throws Exception {
-        var deadline = Time.SYSTEM.deadline(Duration.ofSeconds(10));
+    private void awaitInline() throws Exception {
+        var deadline = TimeSource.SYSTEM.deadline(Duration.ofSeconds(10));
         do {
             write(true);
             awaitDone(1);
-        } while (log.writers.getLast().equals(LANE) && !Time.SYSTEM.isPast(deadline));
+        } while (log.writers.getLast().equals(WAL_THREAD) && !TimeSource.SYSTEM.isPast(deadline));
     }
 
     private void awaitDone(int reports) throws InterruptedException {
         for (int i = 0; i < reports; i++) {
-            assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(Event.Persisted.class);
+            assertThat(done.poll(10, TimeUnit.SECONDS)).isInstanceOf(EngineEvent.Persisted.class);
         }
     }
 
     /**
  * A log that records the syncing thread and has a configurable latency.
  */
-    private final class TellingLog implements LogStore {
+    private final class RecordingLog implements LogStore {
         private final List<String> writers = Collections.synchronizedList(new ArrayList<>());
         private final List<Long> order = Collections.synchronizedList(new ArrayList<>());
         private volatile long syncNanos;
@@ -152,10 +152,10 @@ final class LogWriterTest {
         }
 
         @Override
-        public void replay(long from, Consumer<Entry> reader) {}
+        public void replay(long from, Consumer<RaftEntry> reader) {}
 
         @Override
-        public void append(@Nullable HardState hardState, List<Entry> entries) {
+        public void append(@Nullable HardState hardState, List<RaftEntry> entries) {
             if (hardState != null) {
                 order.add(hardState.term());
             }
@@ -167,7 +167,7 @@ final class LogWriterTest {
                 throw new IOException("broken");
             }
             writers.add(Thread.currentThread().getName());
-            time.pass(Duration.ofNanos(syncNanos));
+            time.advance(Duration.ofNanos(syncNanos));
         }
 
         @Override

@@ -14,7 +14,7 @@ final class ParkingThread implements EngineThread {
     }
 
     @Override
-    public void attend() {}
+    public void runPending() {}
 
     @Override
     public void sleep(long nanos) {

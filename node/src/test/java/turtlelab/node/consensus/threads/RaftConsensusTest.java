@@ -16,7 +16,7 @@ import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.Consensus;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftRefusal;
 
 /** Three engines with real threads in one JVM. */
 final class RaftConsensusTest {
@@ -41,23 +41,23 @@ final class RaftConsensusTest {
     }
 
     @Test
-    void aReadPointComesAfterWhatWasApplied() throws Exception {
+    void aReadIndexCoversWhatWasApplied() throws Exception {
         try (var cluster = new LocalCluster(3, 10_000)) {
             var leader = cluster.awaitLeader();
             propose(cluster, leader, "x");
             awaitCommands(cluster, 1);
             for (var id : cluster.ids()) {
-                long index = readPoint(cluster.node(id)).get(20, TimeUnit.SECONDS);
+                long index = readIndex(cluster.node(id)).get(20, TimeUnit.SECONDS);
                 assertThat(index).isGreaterThanOrEqualTo(5);
             }
         }
     }
 
     @Test
-    void aCutOffLeaderIsReplacedAndTakesOverTheOthersLog() throws Exception {
+    void anIsolatedLeaderIsReplacedAndAdoptsTheNewLog() throws Exception {
         try (var cluster = new LocalCluster(3, 10_000)) {
             var old = cluster.awaitLeader();
-            cluster.cutOff(old);
+            cluster.isolate(old);
             var next = cluster.awaitLeader();
             assertThat(next).isNotEqualTo(old);
             propose(cluster, next, "kept");
@@ -84,7 +84,7 @@ final class RaftConsensusTest {
     }
 
     @Test
-    void aFollowerThatIsTooFarBehindGetsASnapshotInPieces() throws Exception {
+    void aFollowerThatIsTooFarBehindGetsASnapshotInChunks() throws Exception {
         try (var cluster = new LocalCluster(3, 20)) {
             var leader = cluster.awaitLeader();
             var slow = cluster.ids().stream().filter(id -> !id.equals(leader)).findAny();
@@ -111,13 +111,13 @@ final class RaftConsensusTest {
             propose(cluster, first, "alone"); // no change before the term's first entry
             awaitCommands(cluster, 1);
             var term = cluster.node(first).status().term();
-            var refusals = new java.util.concurrent.LinkedBlockingQueue<Refusal>();
+            var refusals = new java.util.concurrent.LinkedBlockingQueue<RaftRefusal>();
             var change = new MembershipChange.AddLearner(FOURTH, List.of("http://n4"));
             cluster.node(first).propose(change, Bytes.EMPTY, term - 1, refusals::add);
             cluster.node(first).propose(change, Bytes.EMPTY, term + 1, refusals::add);
             for (int i = 0; i < 2; i++) {
                 assertThat(refusals.poll(10, java.util.concurrent.TimeUnit.SECONDS))
-                        .isEqualTo(Refusal.NOT_LEADER);
+                        .isEqualTo(RaftRefusal.NOT_LEADER);
             }
             assertThat(cluster.node(first).status().membership().contains(FOURTH)).isFalse();
             cluster.node(first).propose(change, Bytes.EMPTY, term, refusals::add);
@@ -151,7 +151,7 @@ final class RaftConsensusTest {
     }
 
     @Test
-    void leadershipIsHandedOverBeforeClosing() throws Exception {
+    void leadershipIsTransferredBeforeClosing() throws Exception {
         try (var cluster = new LocalCluster(3, 10_000)) {
             var leader = cluster.awaitLeader();
             cluster.await(
@@ -170,7 +170,7 @@ final class RaftConsensusTest {
  * Tasks that take a snapshot or write the state file must see only fully applied entries.
  */
     @Test
-    void anErrandNeverMeetsAnEntryThatIsHalfApplied() throws Exception {
+    void anApplyThreadTaskNeverSeesAHalfAppliedEntry() throws Exception {
         try (var cluster = new LocalCluster(1, 10_000)) {
             var leader = cluster.awaitLeader();
             var inside = new AtomicBoolean();
@@ -203,7 +203,7 @@ final class RaftConsensusTest {
     }
 
     @Test
-    void aStateThatFailedInTheMiddleOfAnEntryIsNotLeftAtRest() throws Exception {
+    void aStateThatFailedMidEntryIsNotReportedAsQuiescent() throws Exception {
         try (var cluster = new LocalCluster(1, 10_000)) {
             var leader = cluster.awaitLeader();
             var machine = cluster.member(leader).machine();
@@ -214,15 +214,15 @@ final class RaftConsensusTest {
                         throw new IllegalStateException("half way");
                     });
             cluster.node(leader).propose(Bytes.utf8("half"), _ -> {});
-            assertThat(cluster.member(leader).fate().awaitFailed()).isTrue();
+            assertThat(cluster.member(leader).fatal().awaitFailed()).isTrue();
             assertThat(cluster.node(leader).betweenBatches(() -> {})).isFalse();
             cluster.node(leader).close();
-            assertThat(machine.leftAtRest()).isFalse();
+            assertThat(machine.stoppedCleanly()).isFalse();
         }
         try (var cluster = new LocalCluster(1, 10_000)) {
             var leader = cluster.awaitLeader();
             cluster.node(leader).close();
-            assertThat(cluster.member(leader).machine().leftAtRest()).isTrue();
+            assertThat(cluster.member(leader).machine().stoppedCleanly()).isTrue();
         }
     }
 
@@ -234,13 +234,13 @@ final class RaftConsensusTest {
             awaitCommands(cluster, 1);
             cluster.member(leader).log().breakDown();
             cluster.node(leader).propose(Bytes.utf8("after"), _ -> {});
-            assertThat(cluster.member(leader).fate().awaitFailed()).isTrue();
+            assertThat(cluster.member(leader).fatal().awaitFailed()).isTrue();
             assertThat(cluster.member(leader).machine().commands()).containsExactly("before");
-            var refusals = new ArrayList<Refusal>();
+            var refusals = new ArrayList<RaftRefusal>();
             cluster.await(
                     () -> {
                         cluster.node(leader).propose(Bytes.utf8("late"), refusals::add);
-                        return refusals.contains(Refusal.STOPPED);
+                        return refusals.contains(RaftRefusal.STOPPED);
                     },
                     "refusal");
         }
@@ -262,17 +262,17 @@ final class RaftConsensusTest {
                 count + " commands everywhere");
     }
 
-    private static CompletableFuture<Long> readPoint(Consensus consensus) {
+    private static CompletableFuture<Long> readIndex(Consensus consensus) {
         var point = new CompletableFuture<Long>();
-        consensus.readPoint(
-                new Consensus.ReadAnswer() {
+        consensus.readIndex(
+                new Consensus.ReadCallback() {
                     @Override
                     public void confirmed(long index) {
                         point.complete(index);
                     }
 
                     @Override
-                    public void refused(Refusal refusal) {
+                    public void refused(RaftRefusal refusal) {
                         point.completeExceptionally(new IOException(refusal.name()));
                     }
                 });

@@ -10,25 +10,25 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.consensus.MembershipChange;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 
 final class MessageCodecTest {
     private static final int ROUNDS = 20_000;
 
     @ParameterizedTest
     @MethodSource("turtlelab.node.consensus.wire.SampleMessages#all")
-    void everyMessageComesBackAsItWas(Message message) throws MalformedMessage {
+    void everyMessageComesBackAsItWas(RaftMessage message) throws MalformedMessageException {
         assertThat(MessageCodec.decode(MessageCodec.encode(message))).isEqualTo(message);
     }
 
     @Test
     void thereIsAnExampleOfEveryType() {
-        assertThat(Messages.all().stream().map(MessageType::of)).contains(MessageType.values());
+        assertThat(SampleMessages.all().stream().map(MessageType::of)).contains(MessageType.values());
     }
 
     @ParameterizedTest
     @MethodSource("turtlelab.node.consensus.wire.SampleMessages#changes")
-    void everyChangeComesBackWithItsContext(MembershipChange change) throws MalformedMessage {
+    void everyChangeComesBackWithItsContext(MembershipChange change) throws MalformedMessageException {
         var data = ChangeCodec.encode(change, Bytes.utf8("context"));
         assertThat(ChangeCodec.decode(data))
                 .isEqualTo(new ChangeCodec.Proposal(change, Bytes.utf8("context")));
@@ -36,26 +36,26 @@ final class MessageCodecTest {
 
     @ParameterizedTest
     @MethodSource("turtlelab.node.consensus.wire.SampleMessages#all")
-    void aMessageCutAnywhereIsMalformed(Message message) {
+    void aMessageCutAnywhereIsMalformed(RaftMessage message) {
         var whole = MessageCodec.encode(message);
         for (int length = 0; length < whole.remaining(); length++) {
             var part = whole.slice(whole.position(), length);
             assertThatThrownBy(() -> MessageCodec.decode(part))
-                    .isInstanceOf(MalformedMessage.class);
+                    .isInstanceOf(MalformedMessageException.class);
         }
     }
 
     @Test
-    void bytesBehindAMessageAreMalformed() {
-        var encoded = MessageCodec.encode(Messages.all().getFirst());
+    void trailingBytesAreMalformed() {
+        var encoded = MessageCodec.encode(SampleMessages.all().getFirst());
         var longer = ByteBuffer.allocate(encoded.remaining() + 1).put(encoded).put((byte) 0).flip();
-        assertThatThrownBy(() -> MessageCodec.decode(longer)).isInstanceOf(MalformedMessage.class);
+        assertThatThrownBy(() -> MessageCodec.decode(longer)).isInstanceOf(MalformedMessageException.class);
     }
 
     @Test
     void damagedMessagesAreReadOrMalformedAndNothingElse() {
         var random = new SplittableRandom(1);
-        var messages = Messages.all();
+        var messages = SampleMessages.all();
         for (int i = 0; i < ROUNDS; i++) {
             var bytes = MessageCodec.encode(messages.get(random.nextInt(messages.size())));
             for (int hits = random.nextInt(4); hits >= 0; hits--) {
@@ -80,18 +80,18 @@ final class MessageCodecTest {
 
     @Test
     void aHugeListIsRefusedBeforeMemoryIsTaken() {
-        var encoded = MessageCodec.encode(Messages.all().get(4));
+        var encoded = MessageCodec.encode(SampleMessages.all().get(4));
         int listSize = 1 + 3 * Long.BYTES + 3 * Long.BYTES;
         encoded.putInt(listSize, Integer.MAX_VALUE);
         assertThatThrownBy(() -> MessageCodec.decode(encoded))
-                .isInstanceOf(MalformedMessage.class)
+                .isInstanceOf(MalformedMessageException.class)
                 .hasMessageContaining("does not fit");
     }
 
     private static void tryToRead(ByteBuffer bytes) {
         try {
             assertThat(MessageCodec.decode(bytes)).isNotNull();
-        } catch (MalformedMessage e) {
+        } catch (MalformedMessageException e) {
             assertThat(e).hasMessageNotContaining("null");
         }
     }

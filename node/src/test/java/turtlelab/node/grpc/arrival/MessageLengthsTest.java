@@ -16,19 +16,19 @@ class MessageLengthsTest {
     @Test
     void aLengthIsKnownBeforeAnyOfItsBytesCame() {
         assertThat(read(0, 0, 1, 0)).isEqualTo(MessageLengths.NONE);
-        assertThat(lengths.isWhole()).isFalse();
+        assertThat(lengths.isComplete()).isFalse();
         assertThat(read(2)).isEqualTo(65_538);
-        assertThat(lengths.isWhole()).isFalse();
+        assertThat(lengths.isComplete()).isFalse();
     }
 
     @Test
     void ofSeveralInOneFrameTheLongestCounts() {
         assertThat(read(0, 0, 0, 0, 1, 9, 0, 0, 0, 0, 3, 9, 9, 9, 0, 0, 0, 0, 0)).isEqualTo(3);
-        assertThat(lengths.isWhole()).isTrue();
+        assertThat(lengths.isComplete()).isTrue();
     }
 
     @Test
-    void nobodyKnowsWhatACompressedMessageWillTake() {
+    void aCompressedMessageHasAnUnknownLength() {
         assertThat(read(1, 0, 0, 0, 1)).isEqualTo(MessageLengths.UNKNOWN);
     }
 
@@ -53,7 +53,7 @@ class MessageLengthsTest {
             }
         }
         assertThat(seen).isEqualTo(announced);
-        assertThat(lengths.isWhole()).isTrue();
+        assertThat(lengths.isComplete()).isTrue();
     }
 
     private long read(int... bytes) {

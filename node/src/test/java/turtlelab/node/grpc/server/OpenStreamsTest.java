@@ -6,14 +6,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.grpc.EtcdError;
-import turtlelab.node.grpc.stream.Caller;
+import turtlelab.node.grpc.stream.ResponseSink;
 
 class OpenStreamsTest {
     private final OpenStreams streams = new OpenStreams(2);
-    private final Told call = new Told();
+    private final RecordingSink call = new RecordingSink();
 
     @Test
-    void whoeverIsThereWhenTheServerStopsIsTold() {
+    void openStreamsFailWhenTheServerStops() {
         streams.add(call);
         assertThat(call.errors).isEmpty();
         streams.stop();
@@ -21,14 +21,14 @@ class OpenStreamsTest {
     }
 
     @Test
-    void whoeverComesWhileTheServerStopsIsToldToo() {
+    void streamsOpenedDuringShutdownFailToo() {
         streams.stop();
         streams.add(call);
         assertThat(call.errors).containsExactly(EtcdError.STOPPED);
     }
 
     @Test
-    void whoeverHasEndedIsToldNothing() {
+    void finishedStreamsAreNotFailed() {
         streams.add(call);
         streams.remove(call);
         streams.stop();
@@ -36,22 +36,22 @@ class OpenStreamsTest {
     }
 
     @Test
-    void moreThanThereMayBeAreRefused() {
-        streams.add(new Told());
-        streams.add(new Told());
+    void streamsBeyondTheLimitAreRejected() {
+        streams.add(new RecordingSink());
+        streams.add(new RecordingSink());
         streams.add(call);
         assertThat(call.errors).containsExactly(EtcdError.TOO_MANY_REQUESTS);
         streams.remove(call);
-        var next = new Told();
+        var next = new RecordingSink();
         streams.remove(next);
         assertThat(next.errors).isEmpty();
     }
 
-    private static final class Told implements Caller<String> {
+    private static final class RecordingSink implements ResponseSink<String> {
         private final List<EtcdError> errors = new ArrayList<>();
 
         @Override
-        public void send(String answer) {}
+        public void send(String response) {}
 
         @Override
         public boolean isReady() {
@@ -59,7 +59,7 @@ class OpenStreamsTest {
         }
 
         @Override
-        public void ask(int requests) {}
+        public void requestMore(int requests) {}
 
         @Override
         public void end() {}

@@ -6,27 +6,27 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import turtlelab.node.base.Closer;
-import turtlelab.node.base.Time;
-import turtlelab.node.front.Addresses;
-import turtlelab.node.front.Door;
-import turtlelab.node.front.Matcher;
-import turtlelab.node.front.Port;
-import turtlelab.node.front.PortFront;
-import turtlelab.node.grpc.PingRules;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.front.ListenAddresses;
+import turtlelab.node.front.ProtocolRoute;
+import turtlelab.node.front.ProtocolMatcher;
+import turtlelab.node.front.PortConfig;
+import turtlelab.node.front.ConnectionMux;
+import turtlelab.node.grpc.KeepalivePolicy;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.grpc.V3Api;
-import turtlelab.node.grpc.arrival.Admission;
+import turtlelab.node.grpc.arrival.AdmissionConfig;
 import turtlelab.node.grpc.server.RpcServer;
 import turtlelab.node.replica.ThrowingHandler;
 
-/** A client port that serves {@link Echo} and nothing else. */
+/** A client port that serves {@link EchoRpc} and nothing else. */
 final class EchoPort implements AutoCloseable {
     private static final String HOST = "127.7.0.13";
-    private static final Duration PATIENCE = Duration.ofSeconds(12);
+    private static final Duration TIMEOUT = Duration.ofSeconds(12);
     private static final int WAIT_MILLIS = 20_000;
 
-    final Echo echo = new Echo();
-    private final PortFront front;
+    final EchoRpc echo = new EchoRpc();
+    private final ConnectionMux front;
     private final Closer opened;
 
     EchoPort() throws Exception {
@@ -38,16 +38,16 @@ final class EchoPort implements AutoCloseable {
                             RpcServer.start(
                                     api,
                                     echo.replica,
-                                    Admission.of(limits, new ThrowingHandler()),
-                                    PingRules.STANDARD));
+                                    AdmissionConfig.of(limits, new ThrowingHandler()),
+                                    KeepalivePolicy.STANDARD));
             var gateway =
-                    new Gateway(api, limits, PATIENCE, List.of(HandlerType.GET, HandlerType.POST));
+                    new JsonGateway(api, limits, TIMEOUT, List.of(HandlerType.GET, HandlerType.POST));
             var addresses = List.of(new InetSocketAddress(HOST, 0));
             front =
                     opening.add(
-                            PortFront.open(
-                                    new Port("echo", new Addresses(addresses), Time.SYSTEM),
-                                    List.of(new Door(Matcher.HTTP2, rpc.receiver())),
+                            ConnectionMux.open(
+                                    new PortConfig("echo", new ListenAddresses(addresses), TimeSource.SYSTEM),
+                                    List.of(new ProtocolRoute(ProtocolMatcher.HTTP2, rpc.receiver())),
                                     config -> {
                                         gateway.addTo(config.routes);
                                         gateway.addTo(config.jetty);

@@ -33,13 +33,13 @@ import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import turtlelab.node.grpc.stream.LeaderRequired;
+import turtlelab.node.grpc.stream.RequireLeaderFilter;
 
 /**
  * Tests the contract of both stream transports: gRPC and chunked JSON.
  */
 class StreamsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(20);
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
     private EchoPort port;
 
@@ -55,15 +55,15 @@ class StreamsTest {
 
     @Test
     void overGrpcEachRequestIsAnsweredAndTheHalfCloseEndsTheCall() throws Exception {
-        var heard = new Heard();
+        var observer = new RecordingObserver();
         var channel = channel();
-        var requests = LeaseGrpc.newStub(channel).leaseKeepAlive(heard);
+        var requests = LeaseGrpc.newStub(channel).leaseKeepAlive(observer);
         for (int i = 1; i <= 3; i++) {
             requests.onNext(id(i));
-            assertThat(heard.next()).isEqualTo("" + i);
+            assertThat(observer.next()).isEqualTo("" + i);
         }
         requests.onCompleted();
-        assertThat(heard.next()).isEqualTo("end");
+        assertThat(observer.next()).isEqualTo("end");
         await(() -> port.echo.open.get() == 0);
         channel.shutdownNow();
     }
@@ -72,41 +72,41 @@ class StreamsTest {
     void overGrpcARefusalAndABugEndTheCallWithTheirStatus() throws Exception {
         var channel = channel();
         for (var end : new String[] {"13 NOT_FOUND", "666 INTERNAL"}) {
-            var heard = new Heard();
-            var requests = LeaseGrpc.newStub(channel).leaseKeepAlive(heard);
+            var observer = new RecordingObserver();
+            var requests = LeaseGrpc.newStub(channel).leaseKeepAlive(observer);
             requests.onNext(id(1));
-            assertThat(heard.next()).isEqualTo("1");
+            assertThat(observer.next()).isEqualTo("1");
             requests.onNext(id(Long.parseLong(end.split(" ", 2)[0])));
-            assertThat(heard.next()).isEqualTo(end.split(" ", 2)[1]);
+            assertThat(observer.next()).isEqualTo(end.split(" ", 2)[1]);
         }
         await(() -> port.echo.open.get() == 0);
         channel.shutdownNow();
     }
 
     @Test
-    void whoDemandsALeaderIsRefusedWithoutOneAndCutOffWhenItStaysLost() throws Exception {
+    void requireLeaderRejectsWithoutALeaderAndClosesTheStreamIfItStaysLost() throws Exception {
         var demand = new Metadata();
-        demand.put(LeaderRequired.HEADER, "true");
+        demand.put(RequireLeaderFilter.HEADER, "true");
         var channel = channel();
         var stub =
                 LeaseGrpc.newStub(channel)
                         .withInterceptors(MetadataUtils.newAttachHeadersInterceptor(demand));
-        var heard = new Heard();
-        stub.leaseKeepAlive(heard).onNext(id(1));
-        assertThat(heard.next()).isEqualTo("1");
+        var observer = new RecordingObserver();
+        stub.leaseKeepAlive(observer).onNext(id(1));
+        assertThat(observer.next()).isEqualTo("1");
         port.echo.replica.loseLeader();
         port.echo.leader.tick();
         port.echo.leader.tick();
-        port.echo.replica.findLeader();
+        port.echo.replica.becomeLeader();
         port.echo.leader.tick(); // The leader returned in time.
         port.echo.replica.loseLeader();
         port.echo.leader.tick();
         port.echo.leader.tick();
-        assertThat(heard.queue).isEmpty();
+        assertThat(observer.queue).isEmpty();
         port.echo.leader.tick();
-        assertThat(heard.next()).isEqualTo("UNAVAILABLE");
+        assertThat(observer.next()).isEqualTo("UNAVAILABLE");
 
-        var second = new Heard();
+        var second = new RecordingObserver();
         stub.leaseKeepAlive(second);
         assertThat(second.next()).isEqualTo("UNAVAILABLE");
         channel.shutdownNow();
@@ -114,24 +114,24 @@ class StreamsTest {
 
     @Test
     void severalObjectsInOneBodyAreAnsweredLineByLine() throws Exception {
-        var answer = post("{\"ID\":1} {\"ID\":\"2\"}\n{\"ID\":3}");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body())
+        var response = post("{\"ID\":1} {\"ID\":\"2\"}\n{\"ID\":3}");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body())
                 .isEqualTo(
                         """
                         {"result":{"ID":"1"}}
                         {"result":{"ID":"2"}}
                         {"result":{"ID":"3"}}
                         """);
-        assertThat(answer.headers().firstValue("Grpc-Metadata-Content-Type"))
+        assertThat(response.headers().firstValue("Grpc-Metadata-Content-Type"))
                 .contains("application/grpc");
     }
 
     @Test
     void anEmptyBodyIsAStreamWithoutRequests() throws Exception {
-        var answer = post("");
-        assertThat(answer.statusCode()).isEqualTo(200);
-        assertThat(answer.body()).isEmpty();
+        var response = post("");
+        assertThat(response.statusCode()).isEqualTo(200);
+        assertThat(response.body()).isEmpty();
     }
 
     @Test
@@ -160,7 +160,7 @@ class StreamsTest {
     }
 
     @Test
-    void requestsAndAnswersTakeTurnsWhileTheBodyIsStillOpen() throws Exception {
+    void requestsAndResponsesAlternateWhileTheBodyIsStillOpen() throws Exception {
         try (var socket = port.connect()) {
             begin(socket);
             var lines = new BufferedReader(new InputStreamReader(socket.getInputStream(), UTF_8));
@@ -202,7 +202,7 @@ class StreamsTest {
             chunk(socket, "{\"ID\":100000000}");
             chunk(socket, "{\"ID\":2}");
             await(() -> port.echo.sent.get() > 1000);
-            var stuck = awaitStandstill();
+            var stuck = awaitStall();
             assertThat(stuck).isLessThan(1_000_000); // Little more than the socket buffers.
             assertThat(port.echo.requests.get()).isEqualTo(1);
         }
@@ -211,7 +211,7 @@ class StreamsTest {
 
     @Test
     void overAWebSocketAClientThatDoesNotReadCostsBoundedMemory() throws Exception {
-        var url = URI.create("ws://%s:%d/v3%s".formatted(port.host(), port.port(), Echo.PATH));
+        var url = URI.create("ws://%s:%d/v3%s".formatted(port.host(), port.port(), EchoRpc.PATH));
         var reader =
                 new WebSocket.Listener() {
                     @Override
@@ -221,13 +221,13 @@ class StreamsTest {
             var socket = http.newWebSocketBuilder().buildAsync(url, reader).join();
             socket.sendText("{\"ID\":100000000}", true).join();
             await(() -> port.echo.sent.get() > 1000);
-            assertThat(awaitStandstill()).isLessThan(1_000_000);
+            assertThat(awaitStall()).isLessThan(1_000_000);
             socket.abort();
         }
         await(() -> port.echo.open.get() == 0);
     }
 
-    private long awaitStandstill() {
+    private long awaitStall() {
         var same = new AtomicInteger();
         var before = new AtomicLong(-1);
         await(
@@ -241,12 +241,12 @@ class StreamsTest {
     }
 
     private HttpResponse<String> post(String body) throws Exception {
-        var uri = URI.create("http://" + port.host() + ":" + port.port() + "/v3" + Echo.PATH);
+        var uri = URI.create("http://" + port.host() + ":" + port.port() + "/v3" + EchoRpc.PATH);
         try (var client = HttpClient.newHttpClient()) {
             return client.send(
                     HttpRequest.newBuilder(uri)
                             .version(HttpClient.Version.HTTP_1_1)
-                            .timeout(PATIENCE)
+                            .timeout(TIMEOUT)
                             .POST(BodyPublishers.ofString(body))
                             .build(),
                     BodyHandlers.ofString());
@@ -279,7 +279,7 @@ class StreamsTest {
     }
 
     private static void await(BooleanSupplier condition) {
-        var deadline = System.nanoTime() + PATIENCE.toNanos();
+        var deadline = System.nanoTime() + TIMEOUT.toNanos();
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime()).isLessThan(deadline);
             LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(50));
@@ -297,7 +297,7 @@ class StreamsTest {
     /**
  * An observer that records what a gRPC client receives.
  */
-    private static final class Heard implements StreamObserver<LeaseKeepAliveResponse> {
+    private static final class RecordingObserver implements StreamObserver<LeaseKeepAliveResponse> {
         private final BlockingQueue<String> queue = new LinkedBlockingQueue<>();
 
         String next() throws InterruptedException {
@@ -305,8 +305,8 @@ class StreamsTest {
         }
 
         @Override
-        public void onNext(LeaseKeepAliveResponse answer) {
-            queue.add("" + answer.getID());
+        public void onNext(LeaseKeepAliveResponse response) {
+            queue.add("" + response.getID());
         }
 
         @Override

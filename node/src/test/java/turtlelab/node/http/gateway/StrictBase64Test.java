@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class StrictBase64Test {
     @Test
-    void paddedTextIsDecoded() throws BadJson {
+    void paddedTextIsDecoded() throws BadJsonException {
         assertThat(StrictBase64.decode("Zm9v").toStringUtf8()).isEqualTo("foo");
         assertThat(StrictBase64.decode("Zm8=").toStringUtf8()).isEqualTo("fo");
         assertThat(StrictBase64.decode("Zg==").toStringUtf8()).isEqualTo("f");
@@ -30,7 +30,7 @@ class StrictBase64Test {
     })
     void anythingElseIsRefusedWithItsPosition(String text, int position) {
         assertThatThrownBy(() -> StrictBase64.decode(text))
-                .isInstanceOf(BadJson.class)
+                .isInstanceOf(BadJsonException.class)
                 .hasMessage("illegal base64 data at input byte " + position);
     }
 }

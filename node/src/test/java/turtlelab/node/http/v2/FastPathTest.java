@@ -59,13 +59,13 @@ class FastPathTest {
             })
     void aPlainRequestAndAnUnusualOneAreAnsweredAlike(String method, String target, String body)
             throws Exception {
-        var plain = answer(method, target, body, "Accept: */*");
+        var plain = response(method, target, body, "Accept: */*");
         close();
         open();
-        var unusual = answer(method, target, body, "TE: trailers");
+        var unusual = response(method, target, body, "TE: trailers");
         assertThat(plain.status()).isEqualTo(unusual.status());
         assertThat(plain.body()).isEqualTo(unusual.body());
-        assertThat(steady(plain.headers())).isEqualTo(steady(unusual.headers()));
+        assertThat(normalized(plain.headers())).isEqualTo(normalized(unusual.headers()));
     }
 
     @Test
@@ -73,43 +73,43 @@ class FastPathTest {
         try (var socket = connect()) {
             for (int i = 1; i <= 3; i++) {
                 write(socket, put("/a", "value=" + i));
-                assertThat(readAnswer(socket.getInputStream())).contains("\"value\":\"" + i + "\"");
+                assertThat(readResponse(socket.getInputStream())).contains("\"value\":\"" + i + "\"");
             }
         }
     }
 
     @Test
-    void requestsSentAtOnceAreAnsweredInTheirOrder() throws Exception {
+    void pipelinedRequestsAreAnsweredInOrder() throws Exception {
         try (var socket = connect()) {
             write(socket, put("/a", "value=1") + put("/a", "value=2") + get("/a") + get("/b"));
             var in = socket.getInputStream();
-            assertThat(readAnswer(in)).contains("\"value\":\"1\"");
-            assertThat(readAnswer(in)).contains("\"value\":\"2\"");
-            assertThat(readAnswer(in)).contains("\"action\":\"get\"").contains("\"value\":\"2\"");
-            assertThat(readAnswer(in)).startsWith("HTTP/1.1 404").contains("Key not found");
+            assertThat(readResponse(in)).contains("\"value\":\"1\"");
+            assertThat(readResponse(in)).contains("\"value\":\"2\"");
+            assertThat(readResponse(in)).contains("\"action\":\"get\"").contains("\"value\":\"2\"");
+            assertThat(readResponse(in)).startsWith("HTTP/1.1 404").contains("Key not found");
         }
     }
 
     @Test
-    void aRequestInPiecesIsAnsweredWhenItIsWhole() throws Exception {
+    void aFragmentedRequestIsAnsweredWhenComplete() throws Exception {
         try (var socket = connect()) {
             var request = put("/a", "value=pieces");
             for (int i = 0; i < request.length(); i++) {
                 write(socket, request.substring(i, i + 1));
             }
-            assertThat(readAnswer(socket.getInputStream())).contains("\"value\":\"pieces\"");
+            assertThat(readResponse(socket.getInputStream())).contains("\"value\":\"pieces\"");
         }
     }
 
     @Test
-    void aConnectionGoesOnWithWhateverHttpKnows() throws Exception {
+    void aConnectionFallsBackToTheHttpServer() throws Exception {
         try (var socket = connect()) {
             write(socket, put("/a", "value=1") + "GET /version HTTP/1.1\r\nHost: x\r\n\r\n");
             var in = socket.getInputStream();
-            assertThat(readAnswer(in)).contains("\"value\":\"1\"");
-            assertThat(readAnswer(in)).contains("etcdserver");
+            assertThat(readResponse(in)).contains("\"value\":\"1\"");
+            assertThat(readResponse(in)).contains("etcdserver");
             write(socket, get("/a"));
-            assertThat(readAnswer(in)).contains("\"value\":\"1\"");
+            assertThat(readResponse(in)).contains("\"value\":\"1\"");
         }
     }
 
@@ -117,14 +117,14 @@ class FastPathTest {
  * The connection's first request was for another service.
  */
     @Test
-    void eachRequestOfAConnectionIsJudgedByItself() throws Exception {
+    void eachRequestOfAConnectionIsRoutedSeparately() throws Exception {
         try (var socket = connect()) {
             var in = socket.getInputStream();
             write(socket, "GET /health HTTP/1.1\r\nHost: x\r\n\r\n" + put("/a", "value=1"));
-            assertThat(readAnswer(in)).contains("{\"health\":\"true\"}");
-            assertThat(readAnswer(in)).contains("\"value\":\"1\"");
+            assertThat(readResponse(in)).contains("{\"health\":\"true\"}");
+            assertThat(readResponse(in)).contains("\"value\":\"1\"");
             write(socket, "PUT /health HTTP/1.1\r\nHost: x\r\nContent-Length: 0\r\n\r\n");
-            assertThat(readAnswer(in)).startsWith("HTTP/1.1 405");
+            assertThat(readResponse(in)).startsWith("HTTP/1.1 405");
         }
     }
 
@@ -132,14 +132,14 @@ class FastPathTest {
     void aLargeBodyIsStored() throws Exception {
         try (var socket = connect()) {
             write(socket, get("/none"));
-            assertThat(readAnswer(socket.getInputStream())).startsWith("HTTP/1.1 404");
+            assertThat(readResponse(socket.getInputStream())).startsWith("HTTP/1.1 404");
             write(socket, put("/a", "value=" + "x".repeat(1 << 16)));
             var status = socket.getInputStream().readNBytes("HTTP/1.1 201".length());
             assertThat(new String(status, US_ASCII)).isEqualTo("HTTP/1.1 201");
         }
     }
 
-    private RawHttp.Reply answer(String method, String target, String body, String header)
+    private RawHttp.Reply response(String method, String target, String body, String header)
             throws Exception {
         port.http().send(new RawHttp.Request("PUT", "/v2/keys/a", List.of(), "value=0"));
         port.http().send(new RawHttp.Request("PUT", "/v2/keys/d", List.of(), "dir=true"));
@@ -149,11 +149,11 @@ class FastPathTest {
     /**
  * Drops the date, and the space in a content type that Jetty omits.
  */
-    private static Map<String, String> steady(Map<String, String> headers) {
-        var steady = new TreeMap<>(headers);
-        steady.remove("date");
-        steady.computeIfPresent("content-type", (_, type) -> type.replace("; ", ";"));
-        return steady;
+    private static Map<String, String> normalized(Map<String, String> headers) {
+        var normalized = new TreeMap<>(headers);
+        normalized.remove("date");
+        normalized.computeIfPresent("content-type", (_, type) -> type.replace("; ", ";"));
+        return normalized;
     }
 
     private static String put(String key, String form) {
@@ -180,7 +180,7 @@ class FastPathTest {
     /**
  * The headers and body of the next response.
  */
-    private static String readAnswer(InputStream in) throws IOException {
+    private static String readResponse(InputStream in) throws IOException {
         var head = new StringBuilder();
         while (head.indexOf("\r\n\r\n") < 0) {
             int next = in.read();

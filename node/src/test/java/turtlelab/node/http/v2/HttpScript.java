@@ -54,7 +54,7 @@ public record HttpScript(List<Block> blocks) {
                                     lines.subList(0, dashes),
                                     joined(lines, dashes, ours),
                                     Optional.of(joined(lines, ours, lines.size()))
-                                            .filter(answer -> !answer.isEmpty())));
+                                            .filter(response -> !response.isEmpty())));
         }
 
         private static String joined(List<String> lines, int before, int end) {
@@ -86,7 +86,7 @@ public record HttpScript(List<Block> blocks) {
     public String play(RawHttp server) throws IOException {
         var played = new StringBuilder();
         for (var block : blocks) {
-            played.append(shown(block.request, shown(answer(server, block))));
+            played.append(shown(block.request, shown(response(server, block))));
         }
         return played.toString();
     }
@@ -100,11 +100,11 @@ public record HttpScript(List<Block> blocks) {
                 .collect(Collectors.joining());
     }
 
-    private static String shown(List<String> request, String answer) {
-        return "%s\n%s\n%s\n\n".formatted(String.join("\n", request), DASHES, answer);
+    private static String shown(List<String> request, String response) {
+        return "%s\n%s\n%s\n\n".formatted(String.join("\n", request), DASHES, response);
     }
 
-    private static RawHttp.Reply answer(RawHttp server, Block block) throws IOException {
+    private static RawHttp.Reply response(RawHttp server, Block block) throws IOException {
         var times = TIMES.matcher(block.request.getFirst());
         if (!times.matches()) {
             return server.send(request(block.request.getFirst(), block.request));
@@ -151,7 +151,7 @@ public record HttpScript(List<Block> blocks) {
         reply.headers()
                 .forEach(
                         (name, value) -> {
-                            if (counts(name)) {
+                            if (isCompared(name)) {
                                 text.append('\n').append(name).append(": ");
                                 text.append(name.startsWith("x-raft-") ? "#" : shortened(value));
                             }
@@ -165,7 +165,7 @@ public record HttpScript(List<Block> blocks) {
     /**
  * False for headers that are the same in every response or differ in every run.
  */
-    private static boolean counts(String header) {
+    private static boolean isCompared(String header) {
         return !header.startsWith("access-control-")
                 && !header.equals("date")
                 && !header.equals("connection")

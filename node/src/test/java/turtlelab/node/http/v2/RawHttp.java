@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
  * A raw HTTP client with one connection per request, for malformed requests that real clients do not send.
  */
 public record RawHttp(InetSocketAddress server) {
-    private static final int PATIENCE_MILLIS = 15_000;
+    private static final int TIMEOUT_MILLIS = 15_000;
 
     /** A request; {@code headers} hold whole lines, such as {@code Accept: x}. */
     public record Request(String method, String target, List<String> headers, String body) {}
@@ -28,8 +28,8 @@ public record RawHttp(InetSocketAddress server) {
 
     public Reply send(Request request) throws IOException {
         try (var socket = new Socket()) {
-            socket.connect(server, PATIENCE_MILLIS);
-            socket.setSoTimeout(PATIENCE_MILLIS);
+            socket.connect(server, TIMEOUT_MILLIS);
+            socket.setSoTimeout(TIMEOUT_MILLIS);
             socket.getOutputStream().write(bytes(request));
             return parse(socket.getInputStream().readAllBytes());
         }
@@ -57,8 +57,8 @@ public record RawHttp(InetSocketAddress server) {
         return all.toByteArray();
     }
 
-    private static Reply parse(byte[] answer) {
-        var text = new String(answer, StandardCharsets.ISO_8859_1);
+    private static Reply parse(byte[] response) {
+        var text = new String(response, StandardCharsets.ISO_8859_1);
         int end = text.indexOf("\r\n\r\n");
         var lines = text.substring(0, end).split("\r\n", -1);
         var headers = new TreeMap<String, String>();
@@ -67,7 +67,7 @@ public record RawHttp(InetSocketAddress server) {
             var name = line.substring(0, colon).toLowerCase(Locale.ROOT);
             headers.put(name, line.substring(colon + 1).strip());
         }
-        var rest = Arrays.copyOfRange(answer, end + 4, answer.length);
+        var rest = Arrays.copyOfRange(response, end + 4, response.length);
         var body = "chunked".equals(headers.get("transfer-encoding")) ? joined(rest) : rest;
         int status = Integer.parseInt(lines[0].split(" ", -1)[1]);
         return new Reply(status, headers, new String(body, StandardCharsets.UTF_8));
@@ -98,7 +98,7 @@ public record RawHttp(InetSocketAddress server) {
      * @throws IOException when it takes too long
      */
     public void awaitFreshStart() throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(PATIENCE_MILLIS);
+        long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
         while (!isFreshlyStarted()) {
             if (System.nanoTime() > deadline) {
                 throw new IOException(server + " did not start in time");

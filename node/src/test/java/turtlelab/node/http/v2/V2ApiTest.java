@@ -61,7 +61,7 @@ class V2ApiTest {
 
     @Test
     void aNodeThatHasNeverSeenALeaderSaysSoAtOnce() throws Exception {
-        try (var newborn = new V2Port<>(new NewbornReplica())) {
+        try (var newborn = new V2Port<>(new LeaderlessReplica())) {
             for (var target : new String[] {"/v2/keys/a", "/v2/members", "/v2/stats/self"}) {
                 var request = new RawHttp.Request("GET", target, List.of(), "");
                 var reply = newborn.http().send(request);
@@ -85,7 +85,7 @@ class V2ApiTest {
     }
 
     @Test
-    void refusedMemberChangesTellTheReason() throws Exception {
+    void refusedMemberChangesReportTheReason() throws Exception {
         port.replica().loseLeader();
         var reply = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.6.0.9:1\"]}");
         assertThat(reply.status()).isEqualTo(500);
@@ -93,7 +93,7 @@ class V2ApiTest {
     }
 
     @Test
-    void aMemberComesGoesAndNeverComesBack() throws Exception {
+    void aMemberIsAddedAndPermanentlyRemoved() throws Exception {
         var added = sendJson("POST", "/v2/members", "{\"peerURLs\":[\"http://127.6.0.9:1\"]}");
         assertThat(added.status()).isEqualTo(201);
         assertThat(added.body())
@@ -131,7 +131,7 @@ class V2ApiTest {
     }
 
     @Test
-    void aKeyWithATtlTellsWhenItExpires() throws Exception {
+    void aKeyWithATtlReportsItsExpiration() throws Exception {
         assertThat(send("PUT", "/v2/keys/a?ttl=100", "value=1").body())
                 .containsPattern("\"expiration\":\"20\\d\\d-[^\"]+Z\",\"ttl\":100,");
         assertThat(send("PUT", "/v2/keys/b?ttl=0", "value=1").body())
@@ -156,7 +156,7 @@ class V2ApiTest {
     }
 
     @Test
-    void everyAnswerLetsBrowsersIn() throws Exception {
+    void everyResponseHasCorsHeaders() throws Exception {
         for (var method : new String[] {"GET", "PUT", "PATCH", "OPTIONS"}) {
             assertThat(send(method, "/v2/keys/a", "").headers())
                     .containsEntry("access-control-allow-origin", "*");

@@ -19,10 +19,10 @@ class V2CodeTest {
     /**
  * A sequence of requests whose last one fails with the code.
  */
-    private record Provocation(int status, String cause, List<String> requests) {
-        static Provocation of(String text) {
+    private record ErrorCase(int status, String cause, List<String> requests) {
+        static ErrorCase of(String text) {
             var parts = Arrays.asList(text.split("; ", -1));
-            return new Provocation(
+            return new ErrorCase(
                     Integer.parseInt(parts.get(0)), parts.get(1), parts.subList(2, parts.size()));
         }
     }
@@ -30,18 +30,18 @@ class V2CodeTest {
     @ParameterizedTest
     @EnumSource
     void aCodeComesWithItsStatusMessageAndCause(V2Code code) throws Exception {
-        var provocation = Provocation.of(provocation(code));
-        var reply = last(code, provocation.requests);
-        assertThat(reply.status()).isEqualTo(provocation.status);
+        var errorCase = ErrorCase.of(errorCase(code));
+        var reply = last(code, errorCase.requests);
+        assertThat(reply.status()).isEqualTo(errorCase.status);
         assertThat(reply.body())
                 .startsWith(
                         "{\"errorCode\":%d,\"message\":\"%s\",\"cause\":\"%s\",\"index\":"
-                                .formatted(code.number(), code.message(), provocation.cause));
+                                .formatted(code.number(), code.message(), errorCase.cause));
         assertThat(reply.headers()).containsEntry("content-type", "application/json");
     }
 
     /** Status, cause, requests. */
-    private static String provocation(V2Code code) {
+    private static String errorCase(V2Code code) {
         return switch (code) {
             case KEY_NOT_FOUND -> "404; /x; " + SET + "; GET /v2/keys/x/y";
             case COMPARE_FAILED ->
@@ -82,7 +82,7 @@ class V2CodeTest {
 
     private static RawHttp.Reply last(V2Code code, List<String> requests) throws Exception {
         if (code == V2Code.LEADER_ELECTION) {
-            try (var port = new V2Port<>(new NewbornReplica())) {
+            try (var port = new V2Port<>(new LeaderlessReplica())) {
                 return send(port.http(), requests.getLast());
             }
         }

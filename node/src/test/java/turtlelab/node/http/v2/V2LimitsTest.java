@@ -49,7 +49,7 @@ class V2LimitsTest {
     }
 
     @Test
-    void aLongValueMayStandInTheUrl() throws Exception {
+    void aLongValueIsAcceptedInTheUrl() throws Exception {
         try (var port = new V2Port<>(new FakeReplica())) {
             var value = "v".repeat(500_000);
             assertThat(send(port, "PUT", "/v2/keys/a?value=" + value).status()).isEqualTo(201);

@@ -6,46 +6,46 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import turtlelab.node.auth.Passwords;
-import turtlelab.node.base.Time;
+import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.grpc.RequestLimits;
 import turtlelab.node.http.ClientPort;
-import turtlelab.node.http.Served;
-import turtlelab.node.lease.LonelyLessor;
-import turtlelab.node.member.LeaderCalls;
+import turtlelab.node.http.ClientServices;
+import turtlelab.node.lease.StandaloneLessor;
+import turtlelab.node.member.PromotionForwarder;
 import turtlelab.node.member.ReplicatedMembers;
 import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.replica.ThrowingHandler;
-import turtlelab.node.watch.Watches;
+import turtlelab.node.watch.WatchHub;
 
 /** The real client port with the v2 API on a replica made for tests. */
 final class V2Port<R extends Replica> implements AutoCloseable {
     private final R replica;
-    private final Watches watches;
+    private final WatchHub watchHub;
     private final V2Api v2;
     private final ClientPort port;
 
     V2Port(R replica) throws Exception {
         this.replica = replica;
-        var surroundings =
-                new ReplicatedMembers.Surroundings(
+        var dependencies =
+                new ReplicatedMembers.Dependencies(
                         _ -> Optional.empty(),
                         (_, _) ->
                                 CompletableFuture.completedFuture(
-                                        new LeaderCalls.Reply(false, Optional.empty())),
-                        Time.SYSTEM);
-        var members = new ReplicatedMembers(replica, surroundings, true);
-        watches =
-                Watches.start(replica, Time.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());
+                                        new PromotionForwarder.Reply(false, Optional.empty())),
+                        TimeSource.SYSTEM);
+        var members = new ReplicatedMembers(replica, dependencies, true);
+        watchHub =
+                WatchHub.start(replica, TimeSource.SYSTEM, Duration.ofMinutes(10), new ThrowingHandler());
         v2 =
                 new V2Api(
                         replica,
                         members,
-                        new V2Api.Surroundings(
-                                Time.SYSTEM,
-                                new Passwords(new SecureRandom(), 4),
-                                new AppendTraffic(Time.SYSTEM, Duration.ofMillis(100))));
+                        new V2Api.Dependencies(
+                                TimeSource.SYSTEM,
+                                new PasswordHasher(new SecureRandom(), 4),
+                                new AppendTraffic(TimeSource.SYSTEM, Duration.ofMillis(100))));
         port =
                 ClientPort.open(
                         new ClientPort.Settings(
@@ -53,14 +53,14 @@ final class V2Port<R extends Replica> implements AutoCloseable {
                                 RequestLimits.STANDARD,
                                 "test",
                                 Duration.ofSeconds(1)),
-                        new Served(
+                        new ClientServices(
                                 replica,
                                 members,
-                                LonelyLessor.of(replica),
-                                watches,
+                                StandaloneLessor.of(replica),
+                                watchHub,
                                 new ThrowingHandler()),
                         v2,
-                        Time.SYSTEM);
+                        TimeSource.SYSTEM);
     }
 
     R replica() {
@@ -75,6 +75,6 @@ final class V2Port<R extends Replica> implements AutoCloseable {
     public void close() throws Exception {
         v2.close();
         port.close();
-        watches.close();
+        watchHub.close();
     }
 }

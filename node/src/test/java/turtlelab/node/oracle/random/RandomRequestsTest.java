@@ -11,10 +11,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.base.Closer;
 import turtlelab.node.oracle.RealEtcd;
-import turtlelab.node.oracle.WholeNode;
+import turtlelab.node.oracle.InProcessNode;
 
 /**
  * A node and a real etcd answer random sequences of requests alike. A sequence on which they differ
@@ -22,8 +22,8 @@ import turtlelab.node.oracle.WholeNode;
  */
 class RandomRequestsTest {
     private static final long FIRST = Long.getLong("random.first", 1);
-    private static final long SEEDS = Long.getLong("random.seeds", Thorough.times(2, 12));
-    private static final Duration LONGEST_SHRINKING = Duration.ofMinutes(2);
+    private static final long SEEDS = Long.getLong("random.seeds", ThoroughMode.times(2, 12));
+    private static final Duration SHRINK_TIMEOUT = Duration.ofMinutes(2);
 
     /**
  * Makes a single member elect itself sooner.
@@ -31,14 +31,14 @@ class RandomRequestsTest {
     private static final String[] QUICK = {"--heartbeat-interval=20", "--election-timeout=200"};
 
     private static final Closer OPENED = new Closer();
-    private static Pair pair;
+    private static ServerPair pair;
 
     @BeforeAll
     static void start(@TempDir Path folder) throws Exception {
         RealEtcd.assumeInstalled();
         var etcd = OPENED.add(RealEtcd.start(Files.createDirectory(folder.resolve("e")), QUICK));
-        var node = OPENED.add(WholeNode.start(folder, QUICK));
-        pair = new Pair(OPENED.add(new Side(etcd)), OPENED.add(new Side(node)));
+        var node = OPENED.add(InProcessNode.start(folder, QUICK));
+        pair = new ServerPair(OPENED.add(new ComparedServer(etcd)), OPENED.add(new ComparedServer(node)));
     }
 
     @AfterAll
@@ -48,20 +48,20 @@ class RandomRequestsTest {
 
     @Test
     void keysTransactionsLeasesAndWatchesOfV3AreAnsweredAlike() throws Exception {
-        compare(Sequences::v3);
+        compare(SequenceGenerator::v3);
     }
 
     @Test
     void keysAndWatchesOfV2AreAnsweredAlike() throws Exception {
-        compare(Sequences::v2);
+        compare(SequenceGenerator::v2);
     }
 
-    private static void compare(LongFunction<List<Request>> sequences) throws Exception {
+    private static void compare(LongFunction<List<RandomRequest>> sequences) throws Exception {
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             var sequence = sequences.apply(seed);
-            var whole = pair.play(sequence);
+            var whole = pair.run(sequence);
             if (whole.differs()) {
-                var least = pair.play(shrunk(sequence.subList(0, whole.played())));
+                var least = pair.run(shrunk(sequence.subList(0, whole.played())));
                 fail(
                         "etcd and turtled differ; again with -Drandom.first=%d"
                                 + " -Drandom.seeds=1%n%s",
@@ -70,14 +70,14 @@ class RandomRequestsTest {
         }
     }
 
-    private static List<Request> shrunk(List<Request> failing) {
-        long deadline = System.nanoTime() + LONGEST_SHRINKING.toNanos();
-        return new Shrinker(less -> System.nanoTime() < deadline && differs(less)).shrink(failing);
+    private static List<RandomRequest> shrunk(List<RandomRequest> failing) {
+        long deadline = System.nanoTime() + SHRINK_TIMEOUT.toNanos();
+        return new SequenceShrinker(less -> System.nanoTime() < deadline && differs(less)).shrink(failing);
     }
 
-    private static boolean differs(List<Request> sequence) {
+    private static boolean differs(List<RandomRequest> sequence) {
         try {
-            return pair.play(sequence).differs();
+            return pair.run(sequence).differs();
         } catch (Exception e) {
             throw new IllegalStateException("a server failed at " + sequence, e);
         }

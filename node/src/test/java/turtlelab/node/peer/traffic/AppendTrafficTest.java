@@ -8,14 +8,14 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.MemberId;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.replica.HandTime;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.replica.ManualNodeTime;
 
 final class AppendTrafficTest {
     private static final MemberId SELF = new MemberId(1);
     private static final MemberId PEER = new MemberId(2);
 
-    private final HandTime time = new HandTime();
+    private final ManualNodeTime time = new ManualNodeTime();
     private final AppendTraffic traffic = new AppendTraffic(time, Duration.ofMillis(100));
 
     @Test
@@ -24,7 +24,7 @@ final class AppendTrafficTest {
         at(2);
         send(6);
         at(8);
-        traffic.received(new Message.AppendAccepted(PEER, SELF, 1, 6));
+        traffic.received(new RaftMessage.AppendAccepted(PEER, SELF, 1, 6));
         var follower = traffic.follower(PEER);
         assertThat(follower.successes()).isEqualTo(2);
         assertThat(follower.failures()).isZero();
@@ -32,49 +32,49 @@ final class AppendTrafficTest {
     }
 
     @Test
-    void whatIsOnTheWayWhenTheConnectionIsLostHasFailed() {
+    void appendsInFlightFailWhenTheConnectionIsLost() {
         send(5);
         send(6);
-        traffic.received(new Message.AppendAccepted(PEER, SELF, 1, 5));
+        traffic.received(new RaftMessage.AppendAccepted(PEER, SELF, 1, 5));
         traffic.lost(PEER);
         send(7);
         assertThat(traffic.follower(PEER).failures()).isEqualTo(2);
         traffic.reached(PEER);
         send(8);
-        traffic.received(new Message.AppendAccepted(PEER, SELF, 1, 8));
+        traffic.received(new RaftMessage.AppendAccepted(PEER, SELF, 1, 8));
         assertThat(traffic.follower(PEER).successes()).isEqualTo(2);
         assertThat(traffic.follower(PEER).failures()).isEqualTo(2);
     }
 
     @Test
-    void aRefusalIsAnAnswerToo() {
+    void aRejectionCountsAsAResponse() {
         send(5);
         var hint = new LogPosition(1, 1);
-        traffic.received(new Message.AppendRefused(PEER, SELF, 1, 4, hint));
+        traffic.received(new RaftMessage.AppendRefused(PEER, SELF, 1, 4, hint));
         assertThat(traffic.follower(PEER).successes()).isEqualTo(1);
     }
 
     @Test
     void aHeartbeatIsLateMoreThanTwoIntervalsAfterTheLastOfItsTermToThatMember() {
-        beat(PEER, 1);
+        heartbeat(PEER, 1);
         at(200);
-        beat(PEER, 1);
+        heartbeat(PEER, 1);
         assertThat(traffic.lateHeartbeats()).isZero();
         at(401);
-        beat(PEER, 1);
+        heartbeat(PEER, 1);
         assertThat(traffic.lateHeartbeats()).isEqualTo(1);
-        beat(new MemberId(3), 1);
+        heartbeat(new MemberId(3), 1);
         at(9_000);
-        beat(PEER, 2);
+        heartbeat(PEER, 2);
         assertThat(traffic.lateHeartbeats()).isEqualTo(1);
     }
 
-    private void beat(MemberId to, long term) {
-        traffic.sending(new Message.Heartbeat(SELF, to, term, 0, 0));
+    private void heartbeat(MemberId to, long term) {
+        traffic.sending(new RaftMessage.Heartbeat(SELF, to, term, 0, 0));
     }
 
     @Test
-    void whatAFormerLeaderSentIsOfNoAccount() {
+    void appendsOfAFormerLeaderAreDiscarded() {
         send(5);
         traffic.received(append(PEER, SELF, 6));
         traffic.lost(PEER);
@@ -82,8 +82,8 @@ final class AppendTrafficTest {
     }
 
     @Test
-    void appendsThatNobodyAnswersAreBounded() {
-        for (int i = 0; i < Acknowledgements.MOST_WAITING + 3; i++) {
+    void unacknowledgedAppendsAreBounded() {
+        for (int i = 0; i < FollowerAckTracker.MAX_WAITING + 3; i++) {
             send(i);
         }
         assertThat(traffic.follower(PEER).failures()).isEqualTo(3);
@@ -100,13 +100,13 @@ final class AppendTrafficTest {
         assertThat(sent.perSecond()).isCloseTo(100, within(1.0));
         assertThat(sent.bytesPerSecond()).isCloseTo(6400, within(64.0));
         at(4_001);
-        assertThat(traffic.sent()).isEqualTo(new AppendTraffic.Figures(301, 0, 0));
+        assertThat(traffic.sent()).isEqualTo(new AppendTraffic.Rates(301, 0, 0));
     }
 
     @Test
     void onlyAppendsAreCounted() {
-        traffic.sending(new Message.Heartbeat(SELF, PEER, 1, 1, 1));
-        traffic.received(new Message.Heartbeat(PEER, SELF, 1, 1, 1));
+        traffic.sending(new RaftMessage.Heartbeat(SELF, PEER, 1, 1, 1));
+        traffic.received(new RaftMessage.Heartbeat(PEER, SELF, 1, 1, 1));
         traffic.received(append(PEER, SELF, 1));
         assertThat(traffic.sent().count()).isZero();
         assertThat(traffic.received().count()).isEqualTo(1);
@@ -116,11 +116,11 @@ final class AppendTrafficTest {
         traffic.sending(append(SELF, PEER, lastIndex));
     }
 
-    private static Message append(MemberId from, MemberId to, long lastIndex) {
-        return new Message.Append(from, to, 1, new LogPosition(lastIndex, 1), List.of(), 1);
+    private static RaftMessage append(MemberId from, MemberId to, long lastIndex) {
+        return new RaftMessage.AppendEntries(from, to, 1, new LogPosition(lastIndex, 1), List.of(), 1);
     }
 
     private void at(long millis) {
-        time.pass(Duration.ofMillis(millis).minusNanos(time.nanos()));
+        time.advance(Duration.ofMillis(millis).minusNanos(time.nanos()));
     }
 }

@@ -23,7 +23,7 @@ import turtlelab.node.state.alarm.RaisedAlarm;
 import turtlelab.node.state.kv.Compare;
 import turtlelab.node.state.kv.KeyRange;
 import turtlelab.node.state.kv.Operation;
-import turtlelab.node.state.kv.OperationCheck;
+import turtlelab.node.state.kv.OperationValidator;
 import turtlelab.node.state.kv.RangeOptions;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
@@ -35,7 +35,7 @@ class CommandCodecTest {
 
     @ParameterizedTest(name = "seed {0}")
     @ValueSource(longs = {1, 2, 3})
-    void everyCommandComesBackAsItWas(long seed) throws MalformedCommand {
+    void everyCommandRoundTrips(long seed) throws MalformedCommandException {
         var random = new Random(seed);
         for (int i = 0; i < 3000; i++) {
             var command = command(random);
@@ -90,37 +90,37 @@ class CommandCodecTest {
     }
 
     @Test
-    void anAnnouncedLengthTakesNoMemoryThatIsNotThere() {
+    void aLengthBeyondTheInputAllocatesNothing() {
         var bytes = new FieldWriter(64).tag(1).fixed(1).fixed(1).tag(4).number(Integer.MAX_VALUE);
         assertThatThrownBy(() -> CommandCodec.decode(bytes.finish()))
-                .isInstanceOf(MalformedCommand.class)
+                .isInstanceOf(MalformedCommandException.class)
                 .hasMessageContaining("length");
     }
 
     @Test
-    void whatTheStateTakesIsNeverTooDeepForTheLog() throws MalformedCommand {
+    void whatTheStateTakesIsNeverTooDeepForTheLog() throws MalformedCommandException {
         Operation operation = new Operation.Delete(KeyRange.single(Bytes.utf8("k")), false);
-        for (int depth = 0; depth < OperationCheck.MAX_DEPTH; depth++) {
+        for (int depth = 0; depth < OperationValidator.MAX_DEPTH; depth++) {
             operation = new Operation.Txn(List.of(), List.of(operation), List.of());
         }
-        assertThat(OperationCheck.refusal(operation, 1000)).isEmpty();
+        assertThat(OperationValidator.rejection(operation, 1000)).isEmpty();
         CommandCodec.decode(CommandCodec.encode(ID, new Command.Write(operation)));
 
         var deeper = new Operation.Txn(List.of(), List.of(operation), List.of());
-        assertThat(OperationCheck.refusal(deeper, 1000)).isPresent();
+        assertThat(OperationValidator.rejection(deeper, 1000)).isPresent();
         var bytes = CommandCodec.encode(ID, new Command.Write(deeper));
-        assertThatThrownBy(() -> CommandCodec.decode(bytes)).isInstanceOf(MalformedCommand.class);
+        assertThatThrownBy(() -> CommandCodec.decode(bytes)).isInstanceOf(MalformedCommandException.class);
     }
 
     @Test
-    void aNewerFormIsNotGuessedAt() {
+    void aNewerFormatIsRejected() {
         assertThatThrownBy(() -> CommandCodec.decode(Bytes.wrap(new byte[] {2, 0, 0})))
-                .isInstanceOf(MalformedCommand.class)
+                .isInstanceOf(MalformedCommandException.class)
                 .hasMessageContaining("format 2");
     }
 
     @Test
-    void aMembershipComesBackAsItWas() throws MalformedCommand {
+    void aMembershipRoundTrips() throws MalformedCommandException {
         var members = new TreeMap<MemberId, Peer>();
         for (long id : new long[] {-1, 5, 7}) {
             var peer = new Peer(new MemberId(id), List.of("http://h:" + id, "http://i:1"), id == 5);
@@ -136,7 +136,7 @@ class CommandCodecTest {
         try {
             CommandCodec.decode(Bytes.wrap(bytes));
             return false;
-        } catch (MalformedCommand _) {
+        } catch (MalformedCommandException _) {
             return true;
         }
     }

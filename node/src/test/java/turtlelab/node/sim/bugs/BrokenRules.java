@@ -1,18 +1,18 @@
 package turtlelab.node.sim.bugs;
 
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.Message;
-import turtlelab.node.consensus.Message.Append;
+import turtlelab.node.consensus.RaftMessage;
+import turtlelab.node.consensus.RaftMessage.AppendEntries;
 import turtlelab.node.consensus.Peer;
-import turtlelab.node.consensus.SnapshotMark;
+import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.consensus.raft.log.LogWindow;
 import turtlelab.node.consensus.wire.ChangeCodec;
-import turtlelab.node.consensus.wire.MalformedMessage;
+import turtlelab.node.consensus.wire.MalformedMessageException;
 import turtlelab.node.sim.NodeBugs;
 
 /** Variants of a node whose Raft rules are broken in one place each. */
@@ -23,9 +23,9 @@ final class BrokenRules {
         return NodeBugs.NONE.raft(
                 new RaftRules() {
                     @Override
-                    public boolean promises(Message message, boolean termOnDisk) {
-                        return super.promises(message, termOnDisk)
-                                && !(termOnDisk && message instanceof Message.AppendAccepted);
+                    public boolean needsPersist(RaftMessage message, boolean termOnDisk) {
+                        return super.needsPersist(message, termOnDisk)
+                                && !(termOnDisk && message instanceof RaftMessage.AppendAccepted);
                     }
                 });
     }
@@ -44,7 +44,7 @@ final class BrokenRules {
         return NodeBugs.NONE.raft(
                 new RaftRules() {
                     @Override
-                    public HardState remembered(HardState state) {
+                    public HardState toPersist(HardState state) {
                         return new HardState(state.term(), MemberId.NONE, state.commit());
                     }
                 });
@@ -94,7 +94,7 @@ final class BrokenRules {
         return NodeBugs.NONE.raft(
                 new RaftRules() {
                     @Override
-                    public long firstNew(LogWindow log, Append append) {
+                    public long firstNew(LogWindow log, AppendEntries append) {
                         return append.lastIndex() > log.lastIndex() ? log.lastIndex() + 1 : 0;
                     }
                 });
@@ -104,7 +104,7 @@ final class BrokenRules {
         return NodeBugs.NONE.raft(
                 new RaftRules() {
                     @Override
-                    public long firstNew(LogWindow log, Append append) {
+                    public long firstNew(LogWindow log, AppendEntries append) {
                         return append.entries().isEmpty() ? 0 : append.entries().getFirst().index();
                     }
 
@@ -128,13 +128,13 @@ final class BrokenRules {
                 1,
                 new RaftRules() {
                     @Override
-                    public Membership onAppend(Membership inForce, Entry change) {
+                    public Membership onAppend(Membership inForce, RaftEntry change) {
                         try {
                             var proposal = ChangeCodec.decode(change.data()).change();
                             return inForce.refusal(proposal).isEmpty()
                                     ? inForce.after(proposal)
                                     : inForce;
-                        } catch (MalformedMessage e) {
+                        } catch (MalformedMessageException e) {
                             throw new IllegalStateException(e);
                         }
                     }
@@ -145,7 +145,7 @@ final class BrokenRules {
         return NodeBugs.NONE.raft(
                 new RaftRules() {
                     @Override
-                    public Membership membershipOf(SnapshotMark mark, Membership before) {
+                    public Membership membershipOf(RaftSnapshotMeta mark, Membership before) {
                         return before;
                     }
                 });
@@ -186,7 +186,7 @@ final class BrokenRules {
         return NodeBugs.NONE.raft(
                 new RaftRules() {
                     @Override
-                    public boolean counts(Peer peer) {
+                    public boolean countsInQuorum(Peer peer) {
                         return true;
                     }
                 });

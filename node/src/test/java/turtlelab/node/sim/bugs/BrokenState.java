@@ -4,15 +4,15 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.Consumer;
 import turtlelab.node.consensus.LogPosition;
-import turtlelab.node.consensus.SnapshotMark;
+import turtlelab.node.consensus.RaftSnapshotMeta;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.consensus.engine.ApplyWork;
-import turtlelab.node.consensus.engine.Event;
+import turtlelab.node.consensus.engine.ApplyWorker;
+import turtlelab.node.consensus.engine.EngineEvent;
 import turtlelab.node.consensus.log.WalRules;
 import turtlelab.node.consensus.raft.RaftRules;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.state.SimulatedState.Platter;
-import turtlelab.node.sim.state.StateImage;
+import turtlelab.node.sim.state.SimulatedState.StateDisk;
+import turtlelab.node.sim.state.RegisterSnapshot;
 
 /** Variants of a node whose disks or apply thread are broken in one place each. */
 final class BrokenState {
@@ -20,11 +20,11 @@ final class BrokenState {
 
     /** The index is durable one entry late: the last one is applied once more. */
     static NodeBugs appliesTwice() {
-        return NodeBugs.NONE.platter(
+        return NodeBugs.NONE.stateDisk(
                 image ->
-                        new Platter(image) {
+                        new StateDisk(image) {
                             @Override
-                            public StateImage found() {
+                            public RegisterSnapshot found() {
                                 var whole = super.found();
                                 var index = whole.position().index();
                                 return index == 0
@@ -38,11 +38,11 @@ final class BrokenState {
 
     /** Each commit writes the new index with the data of the commit before. */
     static NodeBugs indexAheadOfData() {
-        return NodeBugs.NONE.platter(
+        return NodeBugs.NONE.stateDisk(
                 image ->
                         new TwoCommits(image) {
                             @Override
-                            StateImage mixed(StateImage before, StateImage now) {
+                            RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now) {
                                 return before.at(now.position()).with(now.membership());
                             }
                         });
@@ -50,31 +50,31 @@ final class BrokenState {
 
     /** Each commit writes the new data with the index of the commit before. */
     static NodeBugs dataAheadOfIndex() {
-        return NodeBugs.NONE.platter(
+        return NodeBugs.NONE.stateDisk(
                 image ->
                         new TwoCommits(image) {
                             @Override
-                            StateImage mixed(StateImage before, StateImage now) {
+                            RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now) {
                                 return now.at(before.position()).with(before.membership());
                             }
                         });
     }
 
-    static NodeBugs believesTornRecord() {
+    static NodeBugs acceptsTornRecord() {
         return NodeBugs.NONE.wal(
                 new WalRules() {
                     @Override
-                    public boolean believes(boolean checksumRight) {
+                    public boolean accepts(boolean checksumRight) {
                         return true;
                     }
                 });
     }
 
-    static NodeBugs cutsCorruption() {
+    static NodeBugs truncatesAtCorruption() {
         return NodeBugs.NONE.wal(
                 new WalRules() {
                     @Override
-                    public boolean refuses(String damage) {
+                    public boolean rejects(String damage) {
                         return false;
                     }
                 });
@@ -86,7 +86,7 @@ final class BrokenState {
                 .raft(
                         new RaftRules() {
                             @Override
-                            public boolean wantsSnapshot(SnapshotMark mark, long commit) {
+                            public boolean wantsSnapshot(RaftSnapshotMeta mark, long commit) {
                                 return true;
                             }
                         })
@@ -94,24 +94,24 @@ final class BrokenState {
     }
 
     /** Remembers the commit before the last. */
-    private abstract static class TwoCommits extends Platter {
-        private StateImage before;
+    private abstract static class TwoCommits extends StateDisk {
+        private RegisterSnapshot before;
 
-        TwoCommits(StateImage image) {
+        TwoCommits(RegisterSnapshot image) {
             super(image);
             before = image;
         }
 
-        abstract StateImage mixed(StateImage before, StateImage now);
+        abstract RegisterSnapshot mixed(RegisterSnapshot before, RegisterSnapshot now);
 
         @Override
-        public void commit(StateImage next) {
+        public void commit(RegisterSnapshot next) {
             before = super.found();
             super.commit(next);
         }
 
         @Override
-        public StateImage found() {
+        public RegisterSnapshot found() {
             return mixed(before, super.found());
         }
     }
@@ -119,15 +119,15 @@ final class BrokenState {
     /**
  * An applier that installs a snapshot without checking it.
  */
-    private record InstallsAnything(ApplyWork work) implements NodeBugs.Applying {
+    private record InstallsAnything(ApplyWorker work) implements NodeBugs.ApplyStep {
         InstallsAnything(StateMachine machine, StateMachine.AppliedState start) {
-            this(new ApplyWork(machine, start));
+            this(new ApplyWorker(machine, start));
         }
 
         @Override
-        public void run(List<ApplyWork.Task> tasks, Consumer<Event> done) {
+        public void run(List<ApplyWorker.Task> tasks, Consumer<EngineEvent> done) {
             for (var task : tasks) {
-                if (task instanceof ApplyWork.Task.Install install) {
+                if (task instanceof ApplyWorker.Task.Install install) {
                     try {
                         install.writer().install();
                     } catch (IOException e) {

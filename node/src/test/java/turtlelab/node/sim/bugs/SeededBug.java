@@ -1,30 +1,30 @@
 package turtlelab.node.sim.bugs;
 
-import static turtlelab.node.sim.check.Violation.Promise.APPLY_IN_ORDER;
-import static turtlelab.node.sim.check.Violation.Promise.COMMITTED_STAYS;
-import static turtlelab.node.sim.check.Violation.Promise.EQUAL_STATE;
-import static turtlelab.node.sim.check.Violation.Promise.LEADER_COMPLETENESS;
-import static turtlelab.node.sim.check.Violation.Promise.LINEARIZABLE;
-import static turtlelab.node.sim.check.Violation.Promise.LIVENESS;
-import static turtlelab.node.sim.check.Violation.Promise.LOG_DURABLE;
-import static turtlelab.node.sim.check.Violation.Promise.LOG_MATCHING;
-import static turtlelab.node.sim.check.Violation.Promise.MEMBERSHIP;
-import static turtlelab.node.sim.check.Violation.Promise.NODE_STOPPED;
-import static turtlelab.node.sim.check.Violation.Promise.ONE_CHANGE;
-import static turtlelab.node.sim.check.Violation.Promise.ONE_LEADER;
-import static turtlelab.node.sim.check.Violation.Promise.OWN_TERM_COUNTED;
-import static turtlelab.node.sim.check.Violation.Promise.STABLE_LEADER;
-import static turtlelab.node.sim.check.Violation.Promise.VOTERS_ONLY;
-import static turtlelab.node.sim.check.Violation.Promise.VOTE_REMEMBERED;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.APPLY_IN_ORDER;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.COMMITTED_STAYS;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.EQUAL_STATE;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.LEADER_COMPLETENESS;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.LINEARIZABLE;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.LIVENESS;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.LOG_DURABLE;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.LOG_MATCHING;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.MEMBERSHIP;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.NODE_STOPPED;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.ONE_CHANGE;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.ONE_LEADER;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.OWN_TERM_COUNTED;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.STABLE_LEADER;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.VOTERS_ONLY;
+import static turtlelab.node.sim.check.InvariantViolation.Invariant.VOTE_REMEMBERED;
 
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.SplittableRandom;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.Plan;
-import turtlelab.node.sim.Plan.Aftermath;
-import turtlelab.node.sim.Seeds;
-import turtlelab.node.sim.check.Violation.Promise;
+import turtlelab.node.sim.SimulationPlan;
+import turtlelab.node.sim.SimulationPlan.ResidualFault;
+import turtlelab.node.sim.SeedRunner;
+import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /**
  * Deliberately broken variants of the node, and the invariants that each violates.
@@ -63,12 +63,12 @@ enum SeededBug {
     HEARTBEAT_COMMITS_PAST_MATCH(
             BrokenRules.heartbeatCommitsPastMatch(), COMMITTED_STAYS, NODE_STOPPED),
     BELIEVES_TORN_RECORD(
-            BrokenState.believesTornRecord(),
+            BrokenState.acceptsTornRecord(),
             LOG_MATCHING,
             LOG_DURABLE,
             VOTE_REMEMBERED,
             NODE_STOPPED),
-    CUTS_CORRUPTION_LIKE_A_TORN_TAIL(BrokenState.cutsCorruption(), LOG_DURABLE, VOTE_REMEMBERED),
+    CUTS_CORRUPTION_LIKE_A_TORN_TAIL(BrokenState.truncatesAtCorruption(), LOG_DURABLE, VOTE_REMEMBERED),
     NO_STICKINESS(BrokenRules.noStickiness(), STABLE_LEADER, LIVENESS),
     LEADER_WITHOUT_CHECK_QUORUM(BrokenRules.withoutCheckQuorum(), LIVENESS),
     LEARNER_COUNTS(BrokenRules.learnerCounts(), VOTERS_ONLY),
@@ -76,31 +76,31 @@ enum SeededBug {
     STARTS_WITH_A_WIPED_DISK(NodeBugs.NONE.startingEmptied(), LOG_DURABLE, VOTE_REMEMBERED);
 
     private final NodeBugs nodes;
-    private final Set<Promise> broken;
+    private final Set<Invariant> broken;
 
-    SeededBug(NodeBugs nodes, Promise... broken) {
+    SeededBug(NodeBugs nodes, Invariant... broken) {
         this.nodes = nodes;
         this.broken = EnumSet.of(broken[0], broken);
     }
 
-    Set<Promise> broken() {
+    Set<Invariant> broken() {
         return broken;
     }
 
     /** A seed's run under this bug. */
-    Seeds.Result run(long seed) {
-        var chance = new SplittableRandom(seed);
-        return Seeds.run(plan(Plan.of(chance)), chance, nodes, false);
+    SeedRunner.Result run(long seed) {
+        var random = new SplittableRandom(seed);
+        return SeedRunner.run(plan(SimulationPlan.of(random)), random, nodes, false);
     }
 
     /**
  * The plan that exposes the bug soonest; most show under any.
  */
-    private Plan plan(Plan plan) {
+    private SimulationPlan plan(SimulationPlan plan) {
         return switch (this) {
-            case NO_STICKINESS -> plan.with(Aftermath.BRIDGE);
-            case READS_WITHOUT_ROUND, LEADER_COUNTS_ITSELF_BEFORE_SYNC -> plan.withFallingLeaders();
-            case LEADER_WITHOUT_CHECK_QUORUM -> plan.with(Aftermath.DEAF_LEADER);
+            case NO_STICKINESS -> plan.with(ResidualFault.BRIDGE);
+            case READS_WITHOUT_ROUND, LEADER_COUNTS_ITSELF_BEFORE_SYNC -> plan.targetingLeader();
+            case LEADER_WITHOUT_CHECK_QUORUM -> plan.with(ResidualFault.DEAF_LEADER);
             default -> plan;
         };
     }

@@ -10,55 +10,55 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import turtlelab.join.base.Thorough;
-import turtlelab.node.base.Time;
-import turtlelab.node.sim.check.Violation.Promise;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.sim.check.InvariantViolation.Invariant;
 
 /**
  * The simulator must detect every seeded bug, through an invariant that the bug violates.
  */
 class SeededBugsTest {
-    private static final Duration PATIENCE = Duration.ofSeconds(60);
-    private static final Map<SeededBug, Conviction> CONVICTIONS = new ConcurrentSkipListMap<>();
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Map<SeededBug, Detection> DETECTIONS = new ConcurrentSkipListMap<>();
 
-    private record Conviction(long seeds, double seconds, Promise promise) {}
+    private record Detection(long seeds, double seconds, Invariant invariant) {}
 
     @BeforeAll
-    static void isWanted() {
-        Thorough.only("it tests the simulator");
+    static void assumeEnabled() {
+        ThoroughMode.only("it tests the simulator");
     }
 
     @ParameterizedTest
     @EnumSource
-    void isConvicted(SeededBug bug) {
-        var start = Time.SYSTEM.nanos();
-        var deadline = Time.SYSTEM.deadline(PATIENCE);
-        for (long seed = 1; !Time.SYSTEM.isPast(deadline); seed++) {
+    void isDetected(SeededBug bug) {
+        var start = TimeSource.SYSTEM.nanos();
+        var deadline = TimeSource.SYSTEM.deadline(TIMEOUT);
+        for (long seed = 1; !TimeSource.SYSTEM.isPast(deadline); seed++) {
             var violation = bug.run(seed).violation();
             if (violation != null) {
-                assertThat(bug.broken()).as(violation.getMessage()).contains(violation.promise());
-                var seconds = (Time.SYSTEM.nanos() - start) / 1e9;
-                CONVICTIONS.put(bug, new Conviction(seed, seconds, violation.promise()));
+                assertThat(bug.broken()).as(violation.getMessage()).contains(violation.invariant());
+                var seconds = (TimeSource.SYSTEM.nanos() - start) / 1e9;
+                DETECTIONS.put(bug, new Detection(seed, seconds, violation.invariant()));
                 return;
             }
         }
-        throw new AssertionError(bug + " was not convicted within " + PATIENCE);
+        throw new AssertionError(bug + " was not convicted within " + TIMEOUT);
     }
 
     @AfterAll
     static void printTable() {
         System.out.println("| bug | seeds | seconds | broken promise |\n| --- | --- | --- | --- |");
-        CONVICTIONS.forEach(
-                (bug, conviction) ->
+        DETECTIONS.forEach(
+                (bug, detection) ->
                         System.out.printf(
                                 "| %s | %d | %.1f | %s |%n",
-                                words(bug),
-                                conviction.seeds,
-                                conviction.seconds,
-                                words(conviction.promise)));
+                                displayName(bug),
+                                detection.seeds,
+                                detection.seconds,
+                                displayName(detection.invariant)));
     }
 
-    private static String words(Enum<?> name) {
+    private static String displayName(Enum<?> name) {
         return name.name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }
 }

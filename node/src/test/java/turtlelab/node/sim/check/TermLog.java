@@ -2,7 +2,7 @@ package turtlelab.node.sim.check;
 
 import java.util.ArrayList;
 import java.util.List;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 
 /** The terms of a log, by index. */
@@ -37,7 +37,7 @@ public final class TermLog {
     /**
  * Stores an entry at its index; returns how many entries that truncates.
  */
-    int put(Entry entry) {
+    int put(RaftEntry entry) {
         var at = (int) (entry.index() - start);
         var cut = terms.size() - at;
         terms.subList(at, terms.size()).clear();

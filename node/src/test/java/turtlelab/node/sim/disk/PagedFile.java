@@ -9,25 +9,25 @@ import java.util.random.RandomGenerator;
  * The content of a growable file, both in the page cache and on disk.
  */
 final class PagedFile {
-    static final int NOBODY = -1;
+    static final int NO_PROCESS = -1;
     private static final int SECTOR = 512;
 
     /** The process that has it open. */
-    int holder = NOBODY;
+    int holder = NO_PROCESS;
 
-    private final Content cached;
-    private final Content durable;
+    private final FileContent cached;
+    private final FileContent durable;
     private final List<Change> unsynced = new ArrayList<>();
 
     PagedFile(byte[] bytes) {
-        cached = new Content(bytes);
-        durable = new Content(bytes);
+        cached = new FileContent(bytes);
+        durable = new FileContent(bytes);
     }
 
     PagedFile copy() {
         var copy = new PagedFile(new byte[0]);
-        copy.cached.become(cached);
-        copy.durable.become(durable);
+        copy.cached.copyFrom(cached);
+        copy.durable.copyFrom(durable);
         copy.unsynced.addAll(unsynced);
         copy.holder = holder;
         return copy;
@@ -54,7 +54,7 @@ final class PagedFile {
 
     void truncate(int size) {
         cached.resize(size);
-        unsynced.add(new Cut(size));
+        unsynced.add(new Truncate(size));
     }
 
     void sync() {
@@ -66,39 +66,39 @@ final class PagedFile {
         unsynced.clear();
     }
 
-    void losePower(RandomGenerator chance) {
-        switch (unsynced.isEmpty() ? 0 : chance.nextInt(4)) {
+    void losePower(RandomGenerator random) {
+        switch (unsynced.isEmpty() ? 0 : random.nextInt(4)) {
             case 0 -> {}
             case 1 -> unsynced.forEach(this::keep);
-            case 2 -> keepTorn(chance);
-            default -> keepSectors(chance);
+            case 2 -> keepTorn(random);
+            default -> keepSectors(random);
         }
         unsynced.clear();
-        cached.become(durable);
+        cached.copyFrom(durable);
     }
 
     private void keep(Change change) {
         switch (change) {
             case Write(var position, var bytes, var length) ->
                     durable.write(position, bytes, 0, length);
-            case Cut(var size) -> durable.resize(size);
+            case Truncate(var size) -> durable.resize(size);
         }
     }
 
     /**
  * Keeps a prefix of the changes, the last of them torn.
  */
-    private void keepTorn(RandomGenerator chance) {
-        var torn = chance.nextInt(unsynced.size());
+    private void keepTorn(RandomGenerator random) {
+        var torn = random.nextInt(unsynced.size());
         unsynced.subList(0, torn).forEach(this::keep);
         if (unsynced.get(torn) instanceof Write(var position, var bytes, var length)) {
-            durable.write(position, bytes, 0, chance.nextInt(length + 1));
+            durable.write(position, bytes, 0, random.nextInt(length + 1));
         }
     }
 
     /** Any sectors of any writes, and the size that the file had at some moment. */
-    private void keepSectors(RandomGenerator chance) {
-        var sized = chance.nextInt(unsynced.size() + 1);
+    private void keepSectors(RandomGenerator random) {
+        var sized = random.nextInt(unsynced.size() + 1);
         var size = durable.size();
         for (int i = 0; i < unsynced.size(); i++) {
             var change = unsynced.get(i);
@@ -106,7 +106,7 @@ final class PagedFile {
                 size = change.sizeAfter(size);
             }
             if (change instanceof Write write) {
-                keepSectors(write, chance);
+                keepSectors(write, random);
             } else if (i < sized) {
                 keep(change);
             }
@@ -114,11 +114,11 @@ final class PagedFile {
         durable.resize(size);
     }
 
-    private void keepSectors(Write write, RandomGenerator chance) {
+    private void keepSectors(Write write, RandomGenerator random) {
         for (int at = 0; at < write.length(); ) {
             var sectorEnd = ((write.position() + at) / SECTOR + 1) * SECTOR;
             var end = Math.min(sectorEnd - write.position(), write.length());
-            if (chance.nextBoolean()) {
+            if (random.nextBoolean()) {
                 durable.write(write.position() + at, write.bytes(), at, end - at);
             }
             at = end;
@@ -137,7 +137,7 @@ final class PagedFile {
         }
     }
 
-    private record Cut(int size) implements Change {
+    private record Truncate(int size) implements Change {
         @Override
         public int sizeAfter(int before) {
             return size;

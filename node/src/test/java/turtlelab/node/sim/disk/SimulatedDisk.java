@@ -12,13 +12,13 @@ import turtlelab.node.consensus.log.LogFile;
  * when the directory was not synced, in any combination too.
  */
 public final class SimulatedDisk {
-    private final Names<SimulatedFile> names = new Names<>();
-    private DiskFaults faults = DiskFaults.NONE;
+    private final SimulatedDirectory<SimulatedFile> directory = new SimulatedDirectory<>();
+    private DiskFaultHook faults = DiskFaultHook.NONE;
     private boolean syncFails;
     private int holder;
 
     /** Called before each operation that changes something. */
-    public void setFaults(DiskFaults faults) {
+    public void setFaults(DiskFaultHook faults) {
         this.faults = faults;
     }
 
@@ -45,9 +45,9 @@ public final class SimulatedDisk {
     /**
  * Simulates a power loss, which drops part of the unsynced data.
  */
-    public void losePower(RandomGenerator chance) {
+    public void losePower(RandomGenerator random) {
         kill();
-        names.losePower(chance, file -> file.losePower(chance));
+        directory.losePower(random, file -> file.losePower(random));
     }
 
     /**
@@ -55,41 +55,41 @@ public final class SimulatedDisk {
  */
     public void wipe() {
         kill();
-        names.wipe();
+        directory.wipe();
     }
 
     public List<String> files() {
-        return names.list();
+        return directory.list();
     }
 
     public byte[] contents(String name) {
-        return names.file(name).bytes().clone();
+        return directory.file(name).bytes().clone();
     }
 
     /**
  * Overwrites a file, bypassing the cache.
  */
     public void overwrite(String name, byte[] bytes) {
-        names.file(name).overwrite(bytes);
+        directory.file(name).overwrite(bytes);
     }
 
     /**
  * Flips a random bit in the written part of a file with this suffix.
  */
-    public void rot(String ending, RandomGenerator how) {
-        var candidates = files().stream().filter(name -> name.endsWith(ending)).toList();
-        var file = candidates.get(how.nextInt(candidates.size()));
+    public void flipBit(String suffix, RandomGenerator random) {
+        var candidates = files().stream().filter(name -> name.endsWith(suffix)).toList();
+        var file = candidates.get(random.nextInt(candidates.size()));
         var bytes = contents(file);
         int end = bytes.length;
         while (bytes[end - 1] == 0) {
             end--;
         }
-        bytes[how.nextInt(end)] ^= (byte) (1 << how.nextInt(8));
+        bytes[random.nextInt(end)] ^= (byte) (1 << random.nextInt(8));
         overwrite(file, bytes);
     }
 
     public void remove(String name) {
-        names.lose(name);
+        directory.deleteDurably(name);
     }
 
     /** The directory as one process sees it. */
@@ -114,13 +114,13 @@ public final class SimulatedDisk {
         public LogFile create(String name, long size) throws IOException {
             before("create " + name);
             var created = new SimulatedFile((int) size);
-            names.create(name, created);
+            directory.create(name, created);
             return handle(name, created);
         }
 
         @Override
         public LogFile open(String name) {
-            return handle(name, names.file(name));
+            return handle(name, directory.file(name));
         }
 
         private LogFile handle(String name, SimulatedFile file) {
@@ -130,19 +130,19 @@ public final class SimulatedDisk {
         @Override
         public void rename(String from, String to) throws IOException {
             before("rename " + from);
-            names.rename(from, to);
+            directory.rename(from, to);
         }
 
         @Override
         public void delete(String name) throws IOException {
             before("delete " + name);
-            names.delete(name);
+            directory.delete(name);
         }
 
         @Override
         public void sync() throws IOException {
             before("sync directory");
-            names.sync();
+            directory.sync();
         }
 
         @Override

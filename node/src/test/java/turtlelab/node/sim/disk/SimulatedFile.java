@@ -33,16 +33,16 @@ final class SimulatedFile {
         unsynced.clear();
     }
 
-    LogFile handle(DiskFaults faults) {
+    LogFile handle(DiskFaultHook faults) {
         return new Handle(faults);
     }
 
-    void losePower(RandomGenerator chance) {
-        switch (unsynced.isEmpty() ? 0 : chance.nextInt(4)) {
+    void losePower(RandomGenerator random) {
+        switch (unsynced.isEmpty() ? 0 : random.nextInt(4)) {
             case 0 -> {}
             case 1 -> unsynced.forEach(this::keep);
-            case 2 -> keepTorn(chance);
-            default -> keepSectors(chance);
+            case 2 -> keepTorn(random);
+            default -> keepSectors(random);
         }
         unsynced.clear();
         cached = durable.clone();
@@ -51,20 +51,20 @@ final class SimulatedFile {
     /**
  * Keeps a prefix of the writes, the last of them torn.
  */
-    private void keepTorn(RandomGenerator chance) {
-        var torn = chance.nextInt(unsynced.size());
+    private void keepTorn(RandomGenerator random) {
+        var torn = random.nextInt(unsynced.size());
         unsynced.subList(0, torn).forEach(this::keep);
         var write = unsynced.get(torn);
-        keep(write, 0, chance.nextInt(write.bytes().length() + 1));
+        keep(write, 0, random.nextInt(write.bytes().length() + 1));
     }
 
     /** Any sectors of any writes. */
-    private void keepSectors(RandomGenerator chance) {
+    private void keepSectors(RandomGenerator random) {
         for (var write : unsynced) {
             for (int at = 0; at < write.bytes().length(); ) {
                 var sectorEnd = ((write.position() + at) / SECTOR + 1) * SECTOR;
                 var end = Math.min(sectorEnd - write.position(), write.bytes().length());
-                if (chance.nextBoolean()) {
+                if (random.nextBoolean()) {
                     keep(write, at, end);
                 }
                 at = end;
@@ -83,9 +83,9 @@ final class SimulatedFile {
     private record Write(int position, Bytes bytes) {}
 
     private final class Handle implements LogFile {
-        private final DiskFaults faults;
+        private final DiskFaultHook faults;
 
-        Handle(DiskFaults faults) {
+        Handle(DiskFaultHook faults) {
             this.faults = faults;
         }
 

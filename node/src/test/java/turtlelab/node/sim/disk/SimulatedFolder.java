@@ -11,8 +11,8 @@ import turtlelab.node.storage.files.StateFolder;
  * A member's state directory on a disk with a page cache, with no thread, clock or randomness of its own. It is the state's counterpart of {@link SimulatedDisk}; its files can grow and be truncated. <p>All writes survive a kill. A power loss drops part of the unsynced data: any sectors of any writes, the last write torn in mid-sector, sizes as of some earlier moment, and any directory changes.
  */
 public final class SimulatedFolder {
-    private final Names<PagedFile> names;
-    private DiskFaults faults = DiskFaults.NONE;
+    private final SimulatedDirectory<PagedFile> directory;
+    private DiskFaultHook faults = DiskFaultHook.NONE;
     private @Nullable RandomGenerator tearing;
     private int process;
 
@@ -20,25 +20,25 @@ public final class SimulatedFolder {
  * Creates an empty folder.
  */
     public SimulatedFolder() {
-        this(new Names<>());
+        this(new SimulatedDirectory<>());
     }
 
-    private SimulatedFolder(Names<PagedFile> names) {
-        this.names = names;
+    private SimulatedFolder(SimulatedDirectory<PagedFile> directory) {
+        this.directory = directory;
     }
 
     /**
  * Called before each write, sync, truncate, create, rename and delete, as in "write state.mv". If it throws (full disk, I/O error) or calls {@link #kill} or {@link #losePower}, the operation is not performed. All later operations of a killed process throw.
  */
-    public void setFaults(DiskFaults faults) {
+    public void setFaults(DiskFaultHook faults) {
         this.faults = faults;
     }
 
     /**
  * From now on, writes that fail or are interrupted by a crash are partly performed.
  */
-    public void tearWrites(RandomGenerator chance) {
-        this.tearing = chance;
+    public void tearWrites(RandomGenerator random) {
+        this.tearing = random;
     }
 
     /**
@@ -58,16 +58,16 @@ public final class SimulatedFolder {
     /**
  * Simulates a power loss, which drops part of the unsynced data.
  */
-    public void losePower(RandomGenerator chance) {
+    public void losePower(RandomGenerator random) {
         kill();
-        names.losePower(chance, file -> file.losePower(chance));
+        directory.losePower(random, file -> file.losePower(random));
     }
 
     /**
  * An independent copy of the disk in its current state.
  */
     public SimulatedFolder copy() {
-        var copy = new SimulatedFolder(names.copy(PagedFile::copy));
+        var copy = new SimulatedFolder(directory.copy(PagedFile::copy));
         copy.process = process;
         return copy;
     }
@@ -77,22 +77,22 @@ public final class SimulatedFolder {
  */
     public void wipe() {
         kill();
-        names.wipe();
+        directory.wipe();
     }
 
     public List<String> files() {
-        return names.list();
+        return directory.list();
     }
 
     public byte[] contents(String name) {
-        return names.file(name).bytes();
+        return directory.file(name).bytes();
     }
 
     /**
  * Adds a file durably, bypassing the cache.
  */
     public void put(String name, byte[] bytes) {
-        names.plant(name, new PagedFile(bytes));
+        directory.putDurably(name, new PagedFile(bytes));
     }
 
     /** The folder as one process sees it. */
@@ -115,31 +115,31 @@ public final class SimulatedFolder {
 
         @Override
         public StateFile open(String name) throws IOException {
-            if (!names.has(name)) {
+            if (!directory.has(name)) {
                 before("create " + name);
-                names.create(name, new PagedFile(new byte[0]));
+                directory.create(name, new PagedFile(new byte[0]));
             }
-            return new SimulatedStateFile(name, names.file(name), own, access);
+            return new SimulatedStateFile(name, directory.file(name), own, access);
         }
 
         @Override
         public void rename(String from, String to) throws IOException {
             before("rename " + from);
-            names.rename(from, to);
+            directory.rename(from, to);
         }
 
         @Override
         public void delete(String name) throws IOException {
-            if (names.has(name)) {
+            if (directory.has(name)) {
                 before("delete " + name);
-                names.delete(name);
+                directory.delete(name);
             }
         }
 
         @Override
         public void sync() throws IOException {
             before("sync folder");
-            names.sync();
+            directory.sync();
         }
 
         private void before(String operation) throws IOException {
@@ -156,9 +156,9 @@ public final class SimulatedFolder {
 
                 @Override
                 public void before(int asking, String operation) throws IOException {
-                    requireLife(asking, operation);
+                    requireAlive(asking, operation);
                     faults.before(operation);
-                    requireLife(asking, operation);
+                    requireAlive(asking, operation);
                 }
 
                 @Override

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -40,10 +40,10 @@ class SimulatedFolderTest {
         var storage = Storage.open(disk.open(), FILE);
         storage.table("t").put(key(1), key(1));
         disk.kill();
-        assertThatThrownBy(() -> storage.commit(new Mark(1, 1, Bytes.EMPTY)))
+        assertThatThrownBy(() -> storage.commit(new SnapshotMetadata(1, 1, Bytes.EMPTY)))
                 .hasMessageContaining("a process that is gone tried to write state.mv");
         try (var next = Storage.open(disk.open(), FILE)) {
-            assertThat(next.mark()).isEqualTo(Mark.ORIGIN);
+            assertThat(next.metadata()).isEqualTo(SnapshotMetadata.ORIGIN);
         }
     }
 
@@ -63,11 +63,11 @@ class SimulatedFolderTest {
                     storage.table("t" + random.nextInt(3))
                             .put(key(random.nextInt(300)), key(random.nextInt()));
                 }
-                storage.tidy();
-                storage.commit(new Mark(round, seed, Bytes.EMPTY));
+                storage.compactChunks();
+                storage.commit(new SnapshotMetadata(round, seed, Bytes.EMPTY));
                 if (random.nextInt(3) == 0) {
                     storage.sync();
-                    storage.shrink(storage.mark());
+                    storage.shrink(storage.metadata());
                 }
             }
         }

@@ -29,7 +29,7 @@ final class SimulatedStateFile implements StateFile {
  */
         int written(int length);
 
-        default void requireLife(int process, String operation) throws IOException {
+        default void requireAlive(int process, String operation) throws IOException {
             if (!lives(process)) {
                 throw new IOException("a process that is gone tried to " + operation);
             }
@@ -41,9 +41,9 @@ final class SimulatedStateFile implements StateFile {
         this.file = file;
         this.process = process;
         this.access = access;
-        access.requireLife(process, "open " + name);
+        access.requireAlive(process, "open " + name);
         if (file.holder == process) {
-            throw new StateFolder.FileInUse(name);
+            throw new StateFolder.FileInUseException(name);
         }
         file.holder = process;
     }
@@ -104,13 +104,13 @@ final class SimulatedStateFile implements StateFile {
     @Override
     public void close() {
         if (!closed && access.lives(process)) {
-            file.holder = PagedFile.NOBODY;
+            file.holder = PagedFile.NO_PROCESS;
         }
         closed = true;
     }
 
     private void requireOpen(String operation) throws IOException {
-        access.requireLife(process, operation + " " + name);
+        access.requireAlive(process, operation + " " + name);
         if (closed) {
             throw new IOException(name + " is closed");
         }

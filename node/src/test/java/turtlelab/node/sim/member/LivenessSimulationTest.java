@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
-import turtlelab.join.base.Thorough;
-import turtlelab.node.lease.LeaseAnswer;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.node.lease.LeaseResult;
 import turtlelab.node.replica.LocalReplica;
 import turtlelab.node.state.Command;
 
@@ -21,7 +21,7 @@ class LivenessSimulationTest {
     static LongStream seeds() {
         long first = Long.getLong("liveness.first", 1);
         return LongStream.range(
-                first, first + Long.getLong("liveness.seeds", Thorough.times(4, 40)));
+                first, first + Long.getLong("liveness.seeds", ThoroughMode.times(4, 40)));
     }
 
     @ParameterizedTest
@@ -33,7 +33,7 @@ class LivenessSimulationTest {
         for (int i = 0; i < REQUESTS; i++) {
             var _ = cluster.anyMember().execute(new Command.GrantLease(LEASE + i, 600));
             cluster.idle(500);
-            assertThat(cluster.await(cluster.anyMember().readPoint()).confirmed()).isTrue();
+            assertThat(cluster.await(cluster.anyMember().readIndex()).confirmed()).isTrue();
         }
     }
 
@@ -80,7 +80,7 @@ class LivenessSimulationTest {
         for (int i = 0; i < REQUESTS; i++) {
             cluster.idle(1_000);
             assertThat(cluster.await(cluster.lessor(member).keepAlive(LEASE)))
-                    .isInstanceOf(LeaseAnswer.Running.class);
+                    .isInstanceOf(LeaseResult.Alive.class);
         }
     }
 }

@@ -6,45 +6,45 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.base.Thorough;
-import turtlelab.node.base.Time;
+import turtlelab.join.base.ThoroughMode;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.Plan;
-import turtlelab.node.sim.Seeds;
-import turtlelab.node.sim.check.Evidence;
-import turtlelab.node.sim.check.Evidence.Fact;
+import turtlelab.node.sim.SimulationPlan;
+import turtlelab.node.sim.SeedRunner;
+import turtlelab.node.sim.check.FaultCoverage;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
 
 /**
  * Simulates clusters of full members, one per seed. More seeds: {@code -Dmember.seeds=N -Dmember.first=K}.
  */
 class MemberSimulationTest {
     private static final long FIRST = Long.getLong("member.first", 1);
-    private static final long SEEDS = Long.getLong("member.seeds", Thorough.times(10, 40));
-    private static final int ENOUGH_FOR_EVIDENCE = 40;
+    private static final long SEEDS = Long.getLong("member.seeds", ThoroughMode.times(10, 40));
+    private static final int MIN_SEEDS_FOR_COVERAGE = 40;
 
     @Test
-    void everyMemberHasWhatTheLogComesTo() {
-        var evidence = new Evidence();
+    void everyMemberMatchesTheReferenceState() {
+        var faultCoverage = new FaultCoverage();
         var failures = new ArrayList<String>();
-        long from = Time.SYSTEM.nanos();
+        long from = TimeSource.SYSTEM.nanos();
         long simulated = 0;
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             var result = run(seed, false);
             simulated += result.world().scheduler().nanos();
-            evidence.addAll(result.world().evidence());
+            faultCoverage.addAll(result.world().coverage());
             if (result.violation() != null) {
                 failures.add(report(seed));
             }
         }
         var hours = simulated / 3_600e9;
-        var minutes = (Time.SYSTEM.nanos() - from) / 60e9;
+        var minutes = (TimeSource.SYSTEM.nanos() - from) / 60e9;
         System.out.printf(
                 "%d seeds from %d, %.1f simulated hours a minute: %s%n",
-                SEEDS, FIRST, hours / minutes, evidence);
+                SEEDS, FIRST, hours / minutes, faultCoverage);
         assertThat(failures).isEmpty();
-        if (SEEDS >= ENOUGH_FOR_EVIDENCE) {
+        if (SEEDS >= MIN_SEEDS_FOR_COVERAGE) {
             for (var fact : Fact.values()) {
-                assertThat(evidence.of(fact)).as("times: %s", fact).isPositive();
+                assertThat(faultCoverage.of(fact)).as("times: %s", fact).isPositive();
             }
         }
     }
@@ -59,14 +59,14 @@ class MemberSimulationTest {
         }
     }
 
-    private static Seeds.Result run(long seed, boolean inWords) {
-        var chance = new SplittableRandom(seed);
-        return Seeds.run(Plan.of(chance), new Members(seed), NodeBugs.NONE, chance, inWords);
+    private static SeedRunner.Result run(long seed, boolean verbose) {
+        var random = new SplittableRandom(seed);
+        return SeedRunner.run(SimulationPlan.of(random), new FullMemberStack(seed), NodeBugs.NONE, random, verbose);
     }
 
     private static String report(long seed) {
         var result = run(seed, true);
-        var lines = new ArrayList<>(result.world().trace().words());
+        var lines = new ArrayList<>(result.world().trace().lines());
         lines.addAll(result.nodes());
         lines.add("seed " + seed + ": " + result.violation());
         return "\n" + String.join("\n", lines) + "\n";

@@ -7,17 +7,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.lease.Lessor;
 import turtlelab.node.lease.SimulatedLessors;
 import turtlelab.node.replica.LocalReplica;
-import turtlelab.node.sim.Cluster;
+import turtlelab.node.sim.SimulatedCluster;
 import turtlelab.node.sim.NodeBugs;
-import turtlelab.node.sim.check.Evidence;
-import turtlelab.node.sim.check.Ledger;
-import turtlelab.node.sim.check.Scheduler;
-import turtlelab.node.sim.check.Trace;
-import turtlelab.node.sim.check.World;
+import turtlelab.node.sim.check.FaultCoverage;
+import turtlelab.node.sim.check.ClusterModel;
+import turtlelab.node.sim.check.VirtualScheduler;
+import turtlelab.node.sim.check.SimulationTrace;
+import turtlelab.node.sim.check.SimulationWorld;
 
 /**
  * A simulated cluster of full members with slow links or disks, in which nothing is lost.
@@ -26,26 +26,26 @@ final class SlowCluster {
     private static final Duration ELECTION_TIMEOUT = Duration.ofMillis(200);
     private static final int MAX_WAIT_MILLIS = 15_000;
 
-    private final Scheduler scheduler = new Scheduler();
+    private final VirtualScheduler scheduler = new VirtualScheduler();
     private final SimulatedLessors lessors = new SimulatedLessors(scheduler);
     private final List<LocalReplica> replicas = new ArrayList<>();
     private final SplittableRandom random;
-    private final Cluster cluster;
+    private final SimulatedCluster cluster;
 
     SlowCluster(long seed) {
         random = new SplittableRandom(seed);
-        var evidence = new Evidence();
+        var faultCoverage = new FaultCoverage();
         var world =
-                new World(scheduler, new Trace(scheduler, false), evidence, new Ledger(evidence));
-        cluster = new Cluster(world, random.split(), new Members(seed), NodeBugs.NONE);
+                new SimulationWorld(scheduler, new SimulationTrace(scheduler, false), faultCoverage, new ClusterModel(faultCoverage));
+        cluster = new SimulatedCluster(world, random.split(), new FullMemberStack(seed), NodeBugs.NONE);
         cluster.setLinkDelay(Duration.ofMillis(1));
-        cluster.begin(random.nextBoolean() ? 3 : 5);
+        cluster.bootstrap(random.nextBoolean() ? 3 : 5);
         for (var node : cluster.running()) {
             node.setStateSlowness(1);
-            node.live(life -> replicas.add(((MemberLife) life).replica()));
+            node.withBackend(instance -> replicas.add(((MemberRun) instance).replica()));
         }
         replicas.forEach(replica -> lessors.add(replica, ELECTION_TIMEOUT));
-        replicas.forEach(replica -> assertThat(await(replica.readPoint()).confirmed()).isTrue());
+        replicas.forEach(replica -> assertThat(await(replica.readIndex()).confirmed()).isTrue());
     }
 
     /**
@@ -81,7 +81,7 @@ final class SlowCluster {
 
     LocalReplica leader() {
         return replicas.stream()
-                .filter(it -> it.status().role() == Role.LEADER)
+                .filter(it -> it.status().role() == RaftRole.LEADER)
                 .findFirst()
                 .orElseThrow();
     }
@@ -94,15 +94,15 @@ final class SlowCluster {
         advance(random.nextInt(maxMillis));
     }
 
-    <T> T await(CompletableFuture<T> answer) {
-        for (int waited = 0; waited < MAX_WAIT_MILLIS && !answer.isDone(); waited++) {
+    <T> T await(CompletableFuture<T> future) {
+        for (int waited = 0; waited < MAX_WAIT_MILLIS && !future.isDone(); waited++) {
             advance(1);
         }
-        assertThat(answer).isDone();
-        return answer.join();
+        assertThat(future).isDone();
+        return future.join();
     }
 
     private void advance(int millis) {
-        scheduler.runUntil(scheduler.nanos() + millis * Scheduler.MILLI);
+        scheduler.runUntil(scheduler.nanos() + millis * VirtualScheduler.MILLI);
     }
 }

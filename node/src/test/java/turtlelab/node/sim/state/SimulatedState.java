@@ -9,19 +9,19 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.EntryKind;
 import turtlelab.node.consensus.LogPosition;
 import turtlelab.node.consensus.Membership;
-import turtlelab.node.consensus.SnapshotMark;
-import turtlelab.node.consensus.SnapshotReader;
-import turtlelab.node.consensus.SnapshotWriter;
+import turtlelab.node.consensus.RaftSnapshotMeta;
+import turtlelab.node.consensus.RaftSnapshotReader;
+import turtlelab.node.consensus.RaftSnapshotWriter;
 import turtlelab.node.consensus.StateMachine;
-import turtlelab.node.sim.check.Evidence.Fact;
-import turtlelab.node.sim.check.Ledger;
-import turtlelab.node.sim.check.Violation;
-import turtlelab.node.sim.check.Violation.Promise;
-import turtlelab.node.sim.check.World;
+import turtlelab.node.sim.check.FaultCoverage.Fact;
+import turtlelab.node.sim.check.ClusterModel;
+import turtlelab.node.sim.check.InvariantViolation;
+import turtlelab.node.sim.check.InvariantViolation.Invariant;
+import turtlelab.node.sim.check.SimulationWorld;
 
 /**
  * A map of registers, with a hash over its whole history. Its own file lags behind: some batches
@@ -32,8 +32,8 @@ public final class SimulatedState implements StateMachine {
     private static final int BATCHES_PER_COMMIT = 4;
 
     private final MemberId self;
-    private final World world;
-    private final Platter platter;
+    private final SimulationWorld world;
+    private final StateDisk disk;
     private final Listener listener;
     private final LongSupplier term;
     private final Map<Long, Long> values;
@@ -43,18 +43,18 @@ public final class SimulatedState implements StateMachine {
     private int batches;
 
     public SimulatedState(
-            MemberId self, World world, Platter platter, Listener listener, LongSupplier term) {
+            MemberId self, SimulationWorld world, StateDisk disk, Listener listener, LongSupplier term) {
         this.self = self;
         this.world = world;
-        this.platter = platter;
+        this.disk = disk;
         this.listener = listener;
         this.term = term;
-        var found = platter.found();
+        var found = disk.found();
         values = new HashMap<>(found.values());
         position = found.position();
         membership = found.membership();
         hash = found.hash();
-        world.ledger().checkState(self, position.index(), hash);
+        world.model().checkState(self, position.index(), hash);
     }
 
     @Override
@@ -80,12 +80,12 @@ public final class SimulatedState implements StateMachine {
     }
 
     @Override
-    public boolean isQuick(Entry entry) {
+    public boolean isQuick(RaftEntry entry) {
         return true;
     }
 
     @Override
-    public void apply(Entry entry) {
+    public void apply(RaftEntry entry) {
         advance(entry, null);
         if (entry.kind() == EntryKind.COMMAND) {
             var data = entry.data().asByteBuffer();
@@ -101,45 +101,45 @@ public final class SimulatedState implements StateMachine {
     }
 
     @Override
-    public void changeMembership(Entry entry, AppliedChange change, Membership after) {
+    public void changeMembership(RaftEntry entry, AppliedChange change, Membership after) {
         membership = after;
-        advance(entry, new Ledger.Change(change.change(), change.refusal(), after));
+        advance(entry, new ClusterModel.Change(change.change(), change.refusal(), after));
     }
 
-    private void advance(Entry entry, Ledger.@Nullable Change change) {
+    private void advance(RaftEntry entry, ClusterModel.@Nullable Change change) {
         if (entry.index() != position.index() + 1) {
-            throw new Violation(
-                    Promise.APPLY_IN_ORDER,
+            throw new InvariantViolation(
+                    Invariant.APPLY_IN_ORDER,
                     "%s applies %d behind %d",
                     self,
                     entry.index(),
                     position.index());
         }
-        hash = Ledger.hash(hash, entry);
+        hash = ClusterModel.hash(hash, entry);
         position = entry.position();
-        world.ledger().applied(self, entry, term.getAsLong(), change, hash);
+        world.model().applied(self, entry, term.getAsLong(), change, hash);
     }
 
     @Override
     public void endOfBatch() {
         if (++batches % BATCHES_PER_COMMIT == 0) {
-            platter.commit(image());
+            disk.commit(snapshot());
         }
         listener.applied(position.index());
     }
 
     @Override
     public long durableIndex() {
-        return platter.synced().position().index();
+        return disk.synced().position().index();
     }
 
     @Override
-    public SnapshotReader capture() {
-        return new Reader(image());
+    public RaftSnapshotReader capture() {
+        return new Reader(snapshot());
     }
 
     @Override
-    public SnapshotWriter receive(SnapshotMark mark) {
+    public RaftSnapshotWriter receive(RaftSnapshotMeta mark) {
         return new Writer(mark);
     }
 
@@ -148,29 +148,29 @@ public final class SimulatedState implements StateMachine {
         listener.roleChanged(change);
     }
 
-    private StateImage image() {
-        return new StateImage(position, membership, values, hash);
+    private RegisterSnapshot snapshot() {
+        return new RegisterSnapshot(position, membership, values, hash);
     }
 
-    private void install(StateImage image) {
-        if (image.position().index() <= position.index()) {
-            throw new Violation(
-                    Promise.APPLY_IN_ORDER,
+    private void install(RegisterSnapshot snapshot) {
+        if (snapshot.position().index() <= position.index()) {
+            throw new InvariantViolation(
+                    Invariant.APPLY_IN_ORDER,
                     "%s goes back from %d to a snapshot at %d",
                     self,
                     position.index(),
-                    image.position().index());
+                    snapshot.position().index());
         }
-        world.ledger().checkState(self, image.position().index(), image.hash());
-        world.ledger().checkMembership(self, image.position().index(), image.membership());
-        platter.commit(image);
-        platter.sync();
+        world.model().checkState(self, snapshot.position().index(), snapshot.hash());
+        world.model().checkMembership(self, snapshot.position().index(), snapshot.membership());
+        disk.commit(snapshot);
+        disk.sync();
         values.clear();
-        values.putAll(image.values());
-        position = image.position();
-        membership = image.membership();
-        hash = image.hash();
-        world.evidence().count(Fact.SNAPSHOTS_INSTALLED);
+        values.putAll(snapshot.values());
+        position = snapshot.position();
+        membership = snapshot.membership();
+        hash = snapshot.hash();
+        world.coverage().count(Fact.SNAPSHOTS_INSTALLED);
         world.trace().event("n%s installs a snapshot at %d", self, position.index());
         listener.applied(position.index());
     }
@@ -189,51 +189,51 @@ public final class SimulatedState implements StateMachine {
     /**
  * The state's disk: one snapshot, replaced atomically. Broken variants return a wrong one.
  */
-    public static class Platter {
-        private StateImage image;
-        private StateImage synced;
+    public static class StateDisk {
+        private RegisterSnapshot snapshot;
+        private RegisterSnapshot synced;
 
-        public Platter(StateImage image) {
-            this.image = image;
-            this.synced = image;
+        public StateDisk(RegisterSnapshot snapshot) {
+            this.snapshot = snapshot;
+            this.synced = snapshot;
         }
 
-        public void commit(StateImage next) {
-            image = next;
+        public void commit(RegisterSnapshot next) {
+            snapshot = next;
         }
 
         public final void sync() {
-            synced = image;
+            synced = snapshot;
         }
 
         public final void losePower() {
-            image = synced;
+            snapshot = synced;
         }
 
         /**
  * The snapshot that survives a power loss.
  */
-        public final StateImage synced() {
+        public final RegisterSnapshot synced() {
             return synced;
         }
 
         /** What a restarted node finds. */
-        public StateImage found() {
-            return image;
+        public RegisterSnapshot found() {
+            return snapshot;
         }
     }
 
-    private static final class Reader implements SnapshotReader {
-        private final SnapshotMark mark;
+    private static final class Reader implements RaftSnapshotReader {
+        private final RaftSnapshotMeta mark;
         private final ByteBuffer bytes;
 
-        Reader(StateImage image) {
-            this.mark = image.mark();
-            this.bytes = ByteBuffer.wrap(image.bytes());
+        Reader(RegisterSnapshot snapshot) {
+            this.mark = snapshot.mark();
+            this.bytes = ByteBuffer.wrap(snapshot.bytes());
         }
 
         @Override
-        public SnapshotMark mark() {
+        public RaftSnapshotMeta metadata() {
             return mark;
         }
 
@@ -252,18 +252,18 @@ public final class SimulatedState implements StateMachine {
         public void close() {}
     }
 
-    private final class Writer implements SnapshotWriter {
-        private final SnapshotMark mark;
+    private final class Writer implements RaftSnapshotWriter {
+        private final RaftSnapshotMeta mark;
         private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 
-        Writer(SnapshotMark mark) {
+        Writer(RaftSnapshotMeta mark) {
             this.mark = mark;
         }
 
         @Override
-        public void write(ByteBuffer piece) {
-            var copy = new byte[piece.remaining()];
-            piece.get(copy);
+        public void write(ByteBuffer chunk) {
+            var copy = new byte[chunk.remaining()];
+            chunk.get(copy);
             bytes.writeBytes(copy);
         }
 
@@ -272,7 +272,7 @@ public final class SimulatedState implements StateMachine {
 
         @Override
         public void install() throws IOException {
-            SimulatedState.this.install(StateImage.of(mark, bytes.toByteArray()));
+            SimulatedState.this.install(RegisterSnapshot.of(mark, bytes.toByteArray()));
         }
 
         @Override

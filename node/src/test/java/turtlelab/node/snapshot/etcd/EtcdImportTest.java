@@ -7,32 +7,32 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.Restoration;
-import turtlelab.node.state.State;
-import turtlelab.node.state.kv.index.Packed;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.state.StateRestorer;
+import turtlelab.node.state.ReplicatedState;
+import turtlelab.node.state.kv.index.PackedRevision;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /** Databases as etcd leaves them at odd moments, and as its versions 3.5 and 3.6 write them. */
 class EtcdImportTest {
     private final Storage storage = Storage.inMemory();
-    private final Restoration restoration = new Restoration(storage);
-    private final EtcdImport file = new EtcdImport(restoration);
+    private final StateRestorer stateRestorer = new StateRestorer(storage);
+    private final EtcdImport file = new EtcdImport(stateRestorer);
 
     @Test
     void aCompactedDeletionStillCountsAsTheNewestRevision() throws IOException {
-        in(Bucket.KEY).entry(revision(2), put(2));
-        in(Bucket.META).entry(Bucket.FINISHED, revision(9));
+        in(EtcdBucket.KEY).entry(revision(2), put(2));
+        in(EtcdBucket.META).entry(EtcdBucket.FINISHED, revision(9));
 
         assertThat(state().kv().revision()).isEqualTo(9);
     }
 
     @Test
     void aCompactionThatWasOnlyScheduledCountsAndIsFinished() throws IOException {
-        in(Bucket.KEY).entry(revision(2), put(2));
+        in(EtcdBucket.KEY).entry(revision(2), put(2));
         file.entry(revision(3), put(3));
-        in(Bucket.META).entry(Bucket.FINISHED, revision(2));
-        file.entry(Bucket.SCHEDULED, revision(3));
+        in(EtcdBucket.META).entry(EtcdBucket.FINISHED, revision(2));
+        file.entry(EtcdBucket.SCHEDULED, revision(3));
 
         var state = state();
 
@@ -42,8 +42,8 @@ class EtcdImportTest {
 
     @Test
     void theEntryOfABumpedRevisionIsNoKey() throws IOException {
-        in(Bucket.KEY).entry(revision(1000), Bytes.EMPTY);
-        in(Bucket.META);
+        in(EtcdBucket.KEY).entry(revision(1000), Bytes.EMPTY);
+        in(EtcdBucket.META);
 
         var state = state();
 
@@ -52,21 +52,21 @@ class EtcdImportTest {
     }
 
     @Test
-    void whatNewerVersionsNoteBesidesIsPassedOver() throws IOException {
-        in(Bucket.CLUSTER).entry(Bytes.utf8("downgrade"), Bytes.utf8("{}"));
-        in(Bucket.KEY).entry(revision(2), put(2));
-        in(Bucket.LEASE)
-                .entry(Bytes.of(7), new Message().with(1, 7).with(2, 600).with(3, 20).encoded());
-        in(Bucket.META).entry(Bytes.utf8("confState"), Bytes.utf8("{\"voters\":[1]}"));
-        file.entry(Bucket.STORAGE_VERSION, Bytes.utf8("3.6.0"));
+    void extraMetadataOfNewerVersionsIsIgnored() throws IOException {
+        in(EtcdBucket.CLUSTER).entry(Bytes.utf8("downgrade"), Bytes.utf8("{}"));
+        in(EtcdBucket.KEY).entry(revision(2), put(2));
+        in(EtcdBucket.LEASE)
+                .entry(Bytes.of(7), new ProtoRecord().with(1, 7).with(2, 600).with(3, 20).encoded());
+        in(EtcdBucket.META).entry(Bytes.utf8("confState"), Bytes.utf8("{\"voters\":[1]}"));
+        file.entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.6.0"));
         file.entry(Bytes.utf8("term"), Bytes.of(2));
 
         assertThat(state().leases().find(7)).extracting("ttlSeconds").isEqualTo(600L);
     }
 
     @Test
-    void aFormThatIsNewerThanAllKnownOnesIsRefused() {
-        assertThatThrownBy(() -> in(Bucket.META).entry(Bucket.STORAGE_VERSION, Bytes.utf8("3.7.0")))
+    void aNewerStorageVersionIsRefused() {
+        assertThatThrownBy(() -> in(EtcdBucket.META).entry(EtcdBucket.STORAGE_VERSION, Bytes.utf8("3.7.0")))
                 .hasMessageContaining("etcd 3.7.0");
     }
 
@@ -79,40 +79,40 @@ class EtcdImportTest {
 
     @Test
     void aVersionInTheWrongPlaceIsRefused() {
-        assertThatThrownBy(() -> in(Bucket.KEY).entry(revision(3), put(2)))
+        assertThatThrownBy(() -> in(EtcdBucket.KEY).entry(revision(3), put(2)))
                 .hasMessageContaining("does not fit its revision 3");
     }
 
     @Test
-    void whatWasNotedOfLoginsIsNotBelievedOnceEtcdHasChangedAnAccount() throws IOException {
-        var ada = new Message().with(1, Bytes.utf8("ada"));
-        var noted = new Message().with(1, Bytes.utf8("ada")).with(2, 2).encoded();
-        var auth = new Auth();
-        auth.takeHead(Bytes.utf8("authRevision"), Bytes.of(6));
-        auth.takeUser(Bytes.utf8("ada"), ada.encoded());
+    void storedTokenRevisionsAreIgnoredOnceEtcdHasChangedAnAccount() throws IOException {
+        var ada = new ProtoRecord().with(1, Bytes.utf8("ada"));
+        var noted = new ProtoRecord().with(1, Bytes.utf8("ada")).with(2, 2).encoded();
+        var auth = new AuthBuckets();
+        auth.readHeader(Bytes.utf8("authRevision"), Bytes.of(6));
+        auth.readUser(Bytes.utf8("ada"), ada.encoded());
 
-        auth.finish(new Message().with(1, 5).withEach(3, List.of(noted)).encoded(), restoration);
+        auth.finish(new ProtoRecord().with(1, 5).withEach(3, List.of(noted)).encoded(), stateRestorer);
 
-        assertThat(State.open(storage).accounts().user("ada").orElseThrow().since()).isEqualTo(6);
+        assertThat(ReplicatedState.open(storage).accounts().user("ada").orElseThrow().since()).isEqualTo(6);
     }
 
-    private EtcdImport in(Bucket bucket) {
+    private EtcdImport in(EtcdBucket bucket) {
         file.bucket(bucket.bytes());
         return file;
     }
 
-    private State state() throws IOException {
+    private ReplicatedState state() throws IOException {
         assertThat(file.finish()).isEmpty();
-        restoration.finish(Mark.ORIGIN, 0, false);
-        return State.open(storage);
+        stateRestorer.finish(SnapshotMetadata.ORIGIN, 0, false);
+        return ReplicatedState.open(storage);
     }
 
     private static Bytes revision(long main) {
-        return RevisionKey.of(Packed.revision(main, 0, false));
+        return RevisionKey.of(PackedRevision.revision(main, 0, false));
     }
 
     private static Bytes put(long revision) throws IOException {
-        return new Message()
+        return new ProtoRecord()
                 .with(1, Bytes.utf8("k"))
                 .with(2, 2)
                 .with(3, revision)

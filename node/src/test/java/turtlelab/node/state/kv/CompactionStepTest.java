@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 class CompactionStepTest {
@@ -28,7 +28,7 @@ class CompactionStepTest {
                 put(store, i % 3 == 0 ? "changing" : "kept" + i);
             }
             store.publish();
-            storage.commit(Mark.ORIGIN);
+            storage.commit(SnapshotMetadata.ORIGIN);
             assertThat(store.compact(store.revision())).isEmpty();
             var most = 0L;
             while (store.isCompacting()) {

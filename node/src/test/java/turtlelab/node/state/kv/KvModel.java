@@ -41,7 +41,7 @@ final class KvModel {
         return Optional.empty();
     }
 
-    KvAnswer apply(Operation operation) {
+    KvResponse apply(Operation operation) {
         var before = history.lastEntry().getValue();
         var work = new Work(before);
         if (operation instanceof Operation.Txn txn) {
@@ -49,32 +49,32 @@ final class KvModel {
             var branch = holds ? txn.success() : txn.failure();
             for (var each : branch) {
                 if (each instanceof Operation.Range(_, var options) && options.revision() > 0) {
-                    var refusal = refusal(options.revision());
-                    if (refusal.isPresent()) {
-                        return new KvAnswer.Refused(refusal.get());
+                    var rejection = rejection(options.revision());
+                    if (rejection.isPresent()) {
+                        return new KvResponse.Refused(rejection.get());
                     }
                 }
             }
             var answers = branch.stream().map(work::perform).toList();
             work.end();
-            return new KvAnswer.Answered(new KvResult.TxnDone(holds, answers, revision()));
+            return new KvResponse.Success(new KvResult.TxnDone(holds, answers, revision()));
         }
         if (operation instanceof Operation.Range(_, var options)) {
-            var refusal = refusal(options.revision());
-            if (refusal.isPresent()) {
-                return new KvAnswer.Refused(refusal.get());
+            var rejection = rejection(options.revision());
+            if (rejection.isPresent()) {
+                return new KvResponse.Refused(rejection.get());
             }
         }
         var answer = work.perform(operation);
         work.end();
-        return new KvAnswer.Answered(answer);
+        return new KvResponse.Success(answer);
     }
 
-    private Optional<Rejection> refusal(long asked) {
-        if (asked > revision()) {
+    private Optional<Rejection> rejection(long requested) {
+        if (requested > revision()) {
             return Optional.of(Rejection.FUTURE_REVISION);
         }
-        return asked > 0 && asked < compacted ? Optional.of(Rejection.COMPACTED) : Optional.empty();
+        return requested > 0 && requested < compacted ? Optional.of(Rejection.COMPACTED) : Optional.empty();
     }
 
     private static boolean holds(Compare compare, Map<Bytes, KeyValue> now) {
@@ -159,13 +159,13 @@ final class KvModel {
         }
 
         private KvResult range(KeyRange range, RangeOptions options) {
-            var asked =
+            var requested =
                     options.revision() <= 0
                             ? after
                             : history.floorEntry(options.revision()).getValue();
             var matches =
                     new ArrayList<>(
-                            asked.values().stream()
+                            requested.values().stream()
                                     .filter(kv -> range.contains(kv.key()))
                                     .toList());
             var count = matches.size();

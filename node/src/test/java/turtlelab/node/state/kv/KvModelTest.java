@@ -9,9 +9,9 @@ import java.util.Random;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.kv.index.NameRoom;
-import turtlelab.node.storage.Mark;
-import turtlelab.node.storage.Parts;
+import turtlelab.node.state.kv.index.KeyAllocator;
+import turtlelab.node.storage.SnapshotMetadata;
+import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -34,11 +34,11 @@ class KvModelTest {
                 var revision = model.revision() - random.nextInt(30) + 2;
                 assertThat(store.compact(revision)).as(happened).isEqualTo(model.compact(revision));
             } else if (random.nextInt(200) == 0) {
-                storage.commit(Mark.ORIGIN);
+                storage.commit(SnapshotMetadata.ORIGIN);
                 store = open(storage);
             } else {
                 var operation = operation(random, model.revision(), true);
-                if (OperationCheck.refusal(operation, 128).isEmpty()) {
+                if (OperationValidator.rejection(operation, 128).isEmpty()) {
                     var expected = model.apply(operation);
                     assertThat(store.apply(operation)).as(happened).isEqualTo(expected);
                     store.publish();
@@ -130,8 +130,8 @@ class KvModelTest {
     }
 
     private static KvStore open(Storage storage) {
-        NameRoom room = bytes -> MemorySegment.ofArray(new byte[bytes]);
-        var bounds = new KvStore.Bounds(Parts.NONE, Long.MAX_VALUE, room);
-        return KvStore.open(storage, KvStore.Leases.NONE, bounds);
+        KeyAllocator room = bytes -> MemorySegment.ofArray(new byte[bytes]);
+        var limits = new KvStore.Limits(PartialFlush.NONE, Long.MAX_VALUE, room);
+        return KvStore.open(storage, KvStore.LeaseTracker.NONE, limits);
     }
 }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.storage.Mark;
+import turtlelab.node.storage.SnapshotMetadata;
 import turtlelab.node.storage.Storage;
 
 /**
@@ -25,29 +25,29 @@ import turtlelab.node.storage.Storage;
  */
 final class KvScript {
     private final Storage storage = Storage.inMemory();
-    private KvStore store = KvStore.open(storage, lease -> lease == 7, KvStore.Bounds.NONE);
+    private KvStore store = KvStore.open(storage, lease -> lease == 7, KvStore.Limits.NONE);
 
     /**
  * The script with the current responses.
  */
-    static String answered(String script) {
+    static String run(String script) {
         var conversation = new KvScript();
         var out = new StringBuilder();
         for (var paragraph : script.strip().split("\n\n", -1)) {
-            var question = paragraph.split("\n----", -1)[0];
-            out.append(question);
-            if (!question.lines().allMatch(line -> line.startsWith("#"))) {
-                out.append("\n----\n").append(conversation.say(question));
+            var command = paragraph.split("\n----", -1)[0];
+            out.append(command);
+            if (!command.lines().allMatch(line -> line.startsWith("#"))) {
+                out.append("\n----\n").append(conversation.execute(command));
             }
             out.append("\n\n");
         }
         return out.toString().strip() + "\n";
     }
 
-    private String say(String question) {
+    private String execute(String command) {
         var answers = new ArrayList<String>();
         var lines =
-                new ArrayList<>(question.lines().filter(line -> !line.startsWith("#")).toList());
+                new ArrayList<>(command.lines().filter(line -> !line.startsWith("#")).toList());
         while (!lines.isEmpty()) {
             answers.add(once(lines));
             store.publish();
@@ -56,11 +56,11 @@ final class KvScript {
     }
 
     private String once(List<String> lines) {
-        var words = words(lines.getFirst());
-        return switch (words.getFirst()) {
+        var tokens = tokens(lines.getFirst());
+        return switch (tokens.getFirst()) {
             case "compact" -> {
                 lines.removeFirst();
-                yield store.compact(Long.parseLong(words.get(1)))
+                yield store.compact(Long.parseLong(tokens.get(1)))
                         .map(Enum::toString)
                         .orElse("compacted");
             }
@@ -73,58 +73,58 @@ final class KvScript {
             }
             case "reopen" -> {
                 lines.removeFirst();
-                storage.commit(Mark.ORIGIN);
-                store = KvStore.open(storage, lease -> lease == 7, KvStore.Bounds.NONE);
+                storage.commit(SnapshotMetadata.ORIGIN);
+                store = KvStore.open(storage, lease -> lease == 7, KvStore.Limits.NONE);
                 yield "opened at " + store.revision();
             }
             case "revision" -> {
                 lines.removeFirst();
                 yield store.view().revision() + " compacted " + store.view().compactedRevision();
             }
-            default -> answer(operation(lines, 0));
+            default -> response(operation(lines, 0));
         };
     }
 
-    private String answer(Operation operation) {
-        var answer =
+    private String response(Operation operation) {
+        var response =
                 operation instanceof Operation.Range range
                         ? store.view().range(range)
                         : store.apply(operation);
-        return switch (answer) {
-            case KvAnswer.Refused(var rejection) -> rejection.toString();
-            case KvAnswer.Answered(var result) -> shown(result, "");
+        return switch (response) {
+            case KvResponse.Refused(var rejection) -> rejection.toString();
+            case KvResponse.Success(var result) -> render(result, "");
         };
     }
 
-    private static String shown(KvResult result, String indent) {
+    private static String render(KvResult result, String indent) {
         var lines = new ArrayList<String>();
         switch (result) {
             case KvResult.Put(var previous, var revision) -> {
                 lines.add(indent + "put, revision " + revision);
                 if (previous != null) {
-                    lines.add(indent + "  was " + shown(previous));
+                    lines.add(indent + "  was " + render(previous));
                 }
             }
             case KvResult.Deleted(var count, var previous, var revision) -> {
                 lines.add(indent + "deleted " + count + ", revision " + revision);
-                previous.forEach(each -> lines.add(indent + "  was " + shown(each)));
+                previous.forEach(each -> lines.add(indent + "  was " + render(each)));
             }
             case KvResult.Ranged(var found, var count, var more, var revision) -> {
                 lines.add(
                         indent
                                 + ("found " + count + (more ? " and more" : ""))
                                 + (", revision " + revision));
-                found.forEach(each -> lines.add(indent + "  " + shown(each)));
+                found.forEach(each -> lines.add(indent + "  " + render(each)));
             }
             case KvResult.TxnDone(var succeeded, var answers, var revision) -> {
                 lines.add(indent + (succeeded ? "success" : "failure") + ", revision " + revision);
-                answers.forEach(each -> lines.add(shown(each, indent + "  ")));
+                answers.forEach(each -> lines.add(render(each, indent + "  ")));
             }
         }
         return String.join("\n", lines);
     }
 
-    private static String shown(KeyValue version) {
+    private static String render(KeyValue version) {
         return version.key().utf8()
                 + "="
                 + version.value().utf8()
@@ -141,19 +141,19 @@ final class KvScript {
  * Consumes one operation: a line and, for a transaction, the indented lines below it.
  */
     private static Operation operation(List<String> lines, int indent) {
-        var words = words(lines.removeFirst());
-        var verb = words.removeFirst();
+        var tokens = tokens(lines.removeFirst());
+        var verb = tokens.removeFirst();
         if (verb.equals("txn")) {
             return txn(lines, indent + 2);
         }
-        var options = options(words);
-        var key = bytes(words.get(0));
-        var range = new KeyRange(key, words.size() > 1 ? end(words.get(1)) : Bytes.EMPTY);
+        var options = options(tokens);
+        var key = bytes(tokens.get(0));
+        var range = new KeyRange(key, tokens.size() > 1 ? end(tokens.get(1)) : Bytes.EMPTY);
         return switch (verb) {
             case "put" ->
                     new Operation.Put(
                             key,
-                            words.size() > 1 ? bytes(words.get(1)) : Bytes.EMPTY,
+                            tokens.size() > 1 ? bytes(tokens.get(1)) : Bytes.EMPTY,
                             number(options, "lease"),
                             options.containsKey("prev"),
                             options.containsKey("ignore-value"),
@@ -173,7 +173,7 @@ final class KvScript {
             var split = line.indexOf(' ');
             var rest = line.substring(split + 1);
             switch (line.substring(0, split)) {
-                case "if" -> compares.add(compare(words(rest)));
+                case "if" -> compares.add(compare(tokens(rest)));
                 case "then" -> success.add(nested(rest, lines, indent));
                 case "else" -> failure.add(nested(rest, lines, indent));
                 default -> throw new IllegalArgumentException(line);
@@ -187,27 +187,27 @@ final class KvScript {
         return operation(lines, indent);
     }
 
-    private static Compare compare(List<String> words) {
-        var size = words.size();
-        var key = bytes(words.get(1));
-        var range = new KeyRange(key, size == 5 ? end(words.get(2)) : Bytes.EMPTY);
+    private static Compare compare(List<String> tokens) {
+        var size = tokens.size();
+        var key = bytes(tokens.get(1));
+        var range = new KeyRange(key, size == 5 ? end(tokens.get(2)) : Bytes.EMPTY);
         var relation =
-                switch (words.get(size - 2)) {
+                switch (tokens.get(size - 2)) {
                     case "=" -> Compare.Relation.EQUAL;
                     case "!=" -> Compare.Relation.NOT_EQUAL;
                     case ">" -> Compare.Relation.GREATER;
                     case "<" -> Compare.Relation.LESS;
-                    default -> throw new IllegalArgumentException(words.toString());
+                    default -> throw new IllegalArgumentException(tokens.toString());
                 };
-        var value = words.getLast();
+        var value = tokens.getLast();
         var operand =
-                switch (words.getFirst()) {
+                switch (tokens.getFirst()) {
                     case "version" -> new Compare.Operand.Version(Long.parseLong(value));
                     case "create" -> new Compare.Operand.CreateRevision(Long.parseLong(value));
                     case "mod" -> new Compare.Operand.ModRevision(Long.parseLong(value));
                     case "lease" -> new Compare.Operand.Lease(Long.parseLong(value));
                     case "value" -> new Compare.Operand.Value(bytes(value));
-                    default -> throw new IllegalArgumentException(words.toString());
+                    default -> throw new IllegalArgumentException(tokens.toString());
                 };
         return new Compare(range, relation, operand);
     }
@@ -235,7 +235,7 @@ final class KvScript {
     /**
  * Removes the options from the tokens.
  */
-    private static Map<String, String> options(List<String> words) {
+    private static Map<String, String> options(List<String> tokens) {
         var options = new TreeMap<String, String>();
         var known =
                 List.of(
@@ -246,10 +246,10 @@ final class KvScript {
                         "asc",
                         "keys-only",
                         "count-only");
-        words.removeIf(
-                word -> {
-                    var parts = word.split("=", 2);
-                    var option = known.contains(word) || parts.length == 2;
+        tokens.removeIf(
+                token -> {
+                    var parts = token.split("=", 2);
+                    var option = known.contains(token) || parts.length == 2;
                     if (option) {
                         options.put(parts[0], parts[parts.length - 1]);
                     }
@@ -262,15 +262,15 @@ final class KvScript {
         return Long.parseLong(options.getOrDefault(name, "0"));
     }
 
-    private static Bytes end(String word) {
-        return word.equals("*") ? Bytes.wrap(new byte[] {0}) : bytes(word);
+    private static Bytes end(String token) {
+        return token.equals("*") ? Bytes.wrap(new byte[] {0}) : bytes(token);
     }
 
-    private static Bytes bytes(String word) {
-        return word.equals("''") ? Bytes.EMPTY : Bytes.utf8(word.replace("\\0", "\0"));
+    private static Bytes bytes(String token) {
+        return token.equals("''") ? Bytes.EMPTY : Bytes.utf8(token.replace("\\0", "\0"));
     }
 
-    private static List<String> words(String line) {
+    private static List<String> tokens(String line) {
         return new ArrayList<>(Arrays.asList(line.strip().split(" +")));
     }
 }

@@ -17,7 +17,7 @@ class KvScriptTest {
     private static final String FOLDER = "src/test/resources/turtlelab/node/state/kv";
 
     @TestFactory
-    Stream<DynamicTest> everyScriptIsAnsweredAsBefore() throws IOException {
+    Stream<DynamicTest> everyScriptMatchesItsRecordedOutput() throws IOException {
         var folder = Files.isDirectory(Path.of(FOLDER)) ? Path.of(FOLDER) : Path.of("node", FOLDER);
         try (var files = Files.list(folder)) {
             var scripts = List.copyOf(files.sorted().toList());
@@ -29,7 +29,7 @@ class KvScriptTest {
 
     private static void check(Path file) throws IOException {
         var script = Files.readString(file);
-        var answered = KvScript.answered(script);
+        var answered = KvScript.run(script);
         if (Boolean.getBoolean("scripts.regenerate")) {
             Files.writeString(file, answered);
         } else {

@@ -13,14 +13,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.base.Bytes;
-import turtlelab.node.state.AnswerRoom;
+import turtlelab.node.state.ResponseBudget;
 import turtlelab.node.state.KvHash;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.kv.index.NameRoom;
-import turtlelab.node.storage.Mark;
-import turtlelab.node.storage.Parts;
+import turtlelab.node.state.kv.index.KeyAllocator;
+import turtlelab.node.storage.SnapshotMetadata;
+import turtlelab.node.storage.PartialFlush;
 import turtlelab.node.storage.Storage;
 
 class KvStoreTest {
@@ -64,12 +64,12 @@ class KvStoreTest {
     void manyKeysAreBackInOrderAfterReopening() {
         var random = new Random(7);
         var expected = new TreeMap<Bytes, Long>();
-        for (int i = 0; i < Thorough.times(40_000, 200_000); i++) {
+        for (int i = 0; i < ThoroughMode.times(40_000, 200_000); i++) {
             var key = Integer.toString(random.nextInt(1_000_000), 36);
             put(store, key, "v");
             expected.put(Bytes.utf8(key), store.revision());
         }
-        storage.commit(Mark.ORIGIN);
+        storage.commit(SnapshotMetadata.ORIGIN);
         var reopened = KvStore.open(storage);
         var found = read(reopened, ALL);
         assertThat(found.count()).isEqualTo(expected.size());
@@ -115,10 +115,10 @@ class KvStoreTest {
         var first = KeyRange.single(Bytes.utf8("k0"));
         assertThatThrownBy(() -> store.apply(new Operation.Delete(first, true)))
                 .isInstanceOf(RuntimeException.class);
-        assertThat(store.apply(new Operation.Delete(first, true), AnswerRoom.NOBODY_WAITS))
-                .isEqualTo(new KvAnswer.Answered(new KvResult.Deleted(1, List.of(), 12)));
+        assertThat(store.apply(new Operation.Delete(first, true), ResponseBudget.NO_RESPONSE))
+                .isEqualTo(new KvResponse.Success(new KvResult.Deleted(1, List.of(), 12)));
         assertThat(store.apply(new Operation.Delete(ALL, false)))
-                .isEqualTo(new KvAnswer.Answered(new KvResult.Deleted(9, List.of(), 13)));
+                .isEqualTo(new KvResponse.Success(new KvResult.Deleted(9, List.of(), 13)));
     }
 
     @Test
@@ -128,7 +128,7 @@ class KvStoreTest {
         }
         assertThat(store.compact(store.revision())).isEmpty();
         store.publish();
-        storage.commit(Mark.ORIGIN);
+        storage.commit(SnapshotMetadata.ORIGIN);
         var reopened = KvStore.open(storage);
         assertThat(reopened.isCompacting()).isTrue();
         while (reopened.isCompacting()) {
@@ -138,10 +138,10 @@ class KvStoreTest {
     }
 
     @Test
-    void aCompactionGivesTheMemoryOfLongNamesBackThoughAFewStay() {
-        NameRoom room = bytes -> MemorySegment.ofArray(new byte[bytes]);
-        var bounds = new KvStore.Bounds(Parts.NONE, Long.MAX_VALUE, room);
-        var store = KvStore.open(Storage.inMemory(), KvStore.Leases.NONE, bounds);
+    void aCompactionFreesTheMemoryOfLongKeysThoughAFewStay() {
+        KeyAllocator room = bytes -> MemorySegment.ofArray(new byte[bytes]);
+        var limits = new KvStore.Limits(PartialFlush.NONE, Long.MAX_VALUE, room);
+        var store = KvStore.open(Storage.inMemory(), KvStore.LeaseTracker.NONE, limits);
         var start = "k".repeat(500);
         for (int i = 0; i < 20_000; i++) {
             put(store, start + i, "v");
@@ -159,8 +159,8 @@ class KvStoreTest {
             store.publish();
         } while (store.isCompacting());
         var after = store.view().memory();
-        assertThat(before.outsideBytes()).isBetween(10_000_000L, 11_000_000L);
-        assertThat(after.outsideBytes()).isLessThan(600_000);
+        assertThat(before.offHeapBytes()).isBetween(10_000_000L, 11_000_000L);
+        assertThat(after.offHeapBytes()).isLessThan(600_000);
         assertThat(after.heapBytes()).isLessThan(before.heapBytes() / 50);
         assertThat(read(store, ALL).keyValues().stream().map(KeyValue::key))
                 .hasSize(200)
@@ -175,7 +175,7 @@ class KvStoreTest {
         store.apply(new Operation.Delete(KeyRange.single(Bytes.utf8("k")), false));
         assertThat(store.compact(store.revision() - 100)).isEmpty();
         store.publish();
-        storage.commit(Mark.ORIGIN);
+        storage.commit(SnapshotMetadata.ORIGIN);
         var reopened = KvStore.open(storage);
         assertThat(sum(reopened, 0)).isEqualTo(sum(store, 0));
         assertThat(sum(reopened, 950)).isEqualTo(sum(store, 950)).isNotEqualTo(sum(store, 0));
@@ -185,7 +185,7 @@ class KvStoreTest {
     private static final long ALL_ARE_THERE = 51;
 
     @Test
-    void readersBesideCompactionsSeeEveryKeyOrAreTold() throws Exception {
+    void readersDuringCompactionsSeeEveryKeyOrGetAnError() throws Exception {
         var stop = new AtomicBoolean();
         for (int i = 0; i < 50; i++) {
             put(store, "k" + i, "v0");
@@ -229,10 +229,10 @@ class KvStoreTest {
                             0,
                             0);
             switch (view.range(new Operation.Range(ALL, options))) {
-                case KvAnswer.Answered(KvResult.Ranged(var found, _, _, _)) ->
+                case KvResponse.Success(KvResult.Ranged(var found, _, _, _)) ->
                         assertThat(found).hasSize(50);
-                case KvAnswer.Answered _ -> throw new AssertionError("not a range");
-                case KvAnswer.Refused(var rejection) ->
+                case KvResponse.Success _ -> throw new AssertionError("not a range");
+                case KvResponse.Refused(var rejection) ->
                         assertThat(rejection).isEqualTo(Rejection.COMPACTED);
             }
             reads++;
@@ -247,9 +247,9 @@ class KvStoreTest {
     private static KvResult.Ranged read(KvStore store, KeyRange range) {
         var answer = store.view().range(new Operation.Range(range, RangeOptions.ALL));
         return switch (answer) {
-            case KvAnswer.Answered(KvResult.Ranged ranged) -> ranged;
-            case KvAnswer.Answered other -> throw new AssertionError(other);
-            case KvAnswer.Refused refused -> throw new AssertionError(refused);
+            case KvResponse.Success(KvResult.Ranged ranged) -> ranged;
+            case KvResponse.Success other -> throw new AssertionError(other);
+            case KvResponse.Refused refused -> throw new AssertionError(refused);
         };
     }
 

@@ -74,19 +74,19 @@ class ChunkFileTest {
     void aFileInWhichNothingWasEverSyncedIsOpenedAgainAndAgain() throws IOException {
         for (int seed = 0; seed < 50; seed++) {
             disk.wipe();
-            var chance = new SplittableRandom(seed);
+            var random = new SplittableRandom(seed);
             for (int life = 0; life < 4; life++) {
                 open(new MVStore.Builder());
                 file.sync();
                 store.openMap("t").put("life", life);
                 file.commit();
-                disk.losePower(chance);
+                disk.losePower(random);
             }
         }
     }
 
     @Test
-    void whatNobodyHasCommittedIsNotMoved() throws IOException {
+    void uncommittedDataIsNotMoved() throws IOException {
         open(new MVStore.Builder());
         store.openMap("t").put("a", "never committed");
         assertThatThrownBy(() -> store.compactFile(100)).isInstanceOf(IllegalStateException.class);

@@ -2,7 +2,7 @@ package turtlelab.node.consensus.raft.log;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.HardState;
 import turtlelab.node.consensus.LogPosition;
 
@@ -15,7 +15,7 @@ public sealed interface DiskTask {
     /**
      * @param hardState null when it is unchanged
      */
-    record Write(long number, @Nullable HardState hardState, List<Entry> entries)
+    record Write(long number, @Nullable HardState hardState, List<RaftEntry> entries)
             implements DiskTask {}
 
     /**

@@ -2,7 +2,7 @@ package turtlelab.node.consensus.raft.log;
 
 import java.util.Optional;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.consensus.Message;
+import turtlelab.node.consensus.RaftMessage;
 
 /** A check for messages that no leader can send unless some member has lost synced data. */
 public final class LeaderConflict {
@@ -14,13 +14,13 @@ public final class LeaderConflict {
      * @param leader the leader that this node knows, or none
      */
     public static Optional<String> find(
-            Message message, MemberId leader, LogWindow log, long commit) {
+            RaftMessage message, MemberId leader, LogWindow log, long commit) {
         if (!leader.isNone() && !leader.equals(message.from())) {
             return Optional.of(
                     "two leaders in term %d: %s and %s"
                             .formatted(message.term(), leader, message.from()));
         }
-        if (message instanceof Message.Append append && contradicts(append, log, commit)) {
+        if (message instanceof RaftMessage.AppendEntries append && contradicts(append, log, commit)) {
             return Optional.of(
                     "leader %s of term %d lacks committed entries"
                             .formatted(message.from(), message.term()));
@@ -29,7 +29,7 @@ public final class LeaderConflict {
     }
 
     /** By the log matching property, comparing the last committed index in the append suffices. */
-    private static boolean contradicts(Message.Append append, LogWindow log, long commit) {
+    private static boolean contradicts(RaftMessage.AppendEntries append, LogWindow log, long commit) {
         long index = Math.min(commit, append.lastIndex());
         long offset = index - append.previous().index();
         if (offset < 0 || log.term(index) < 0) {

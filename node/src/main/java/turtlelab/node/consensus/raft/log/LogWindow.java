@@ -4,14 +4,14 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 
 /**
  * The in-memory log: consecutive entries after a start position, which marks the truncated prefix. A ring buffer, so truncating either end copies nothing.
  */
 public final class LogWindow {
-    private @Nullable Entry[] ring = new Entry[1024];
+    private @Nullable RaftEntry[] ring = new RaftEntry[1024];
     private LogPosition start;
     private int size;
     private long bytes;
@@ -60,7 +60,7 @@ public final class LogWindow {
     }
 
     /** The entry at an index that is held. */
-    public Entry get(long index) {
+    public RaftEntry get(long index) {
         var entry = holds(index) ? ring[slot(index)] : null;
         if (entry == null) {
             throw new IllegalArgumentException("no entry " + index + " does not follow " + start);
@@ -69,7 +69,7 @@ public final class LogWindow {
     }
 
     /** Adds the entry that comes next. */
-    public void append(Entry entry) {
+    public void append(RaftEntry entry) {
         if (entry.index() != lastIndex() + 1) {
             throw new IllegalArgumentException(entry.index() + " does not follow " + lastIndex());
         }
@@ -84,7 +84,7 @@ public final class LogWindow {
     /**
  * Drops the entry at the index and all later ones.
  */
-    public void cutFrom(long index) {
+    public void truncateFrom(long index) {
         while (lastIndex() >= index) {
             drop(lastIndex());
             size--;
@@ -92,7 +92,7 @@ public final class LogWindow {
     }
 
     /** Drops entries up to the index, which must be held. */
-    public void forget(long upTo) {
+    public void truncatePrefix(long upTo) {
         var position = new LogPosition(upTo, term(upTo));
         for (long index = start.index() + 1; index <= upTo; index++) {
             drop(index);
@@ -114,14 +114,14 @@ public final class LogWindow {
     /**
  * Returns entries in an inclusive range up to a byte limit, which the first may exceed.
  */
-    public List<Entry> slice(long from, long to, long maxBytes) {
+    public List<RaftEntry> slice(long from, long to, long maxBytes) {
         long budget = maxBytes - (from <= to ? get(from).size() : 0);
         long end = from;
         while (end < to && budget - get(end + 1).size() >= 0) {
             end++;
             budget -= get(end).size();
         }
-        var entries = new Entry[from <= to ? (int) (end - from + 1) : 0];
+        var entries = new RaftEntry[from <= to ? (int) (end - from + 1) : 0];
         for (int i = 0; i < entries.length; i++) {
             entries[i] = get(from + i);
         }
@@ -150,7 +150,7 @@ public final class LogWindow {
     }
 
     private void grow() {
-        var wider = new Entry[ring.length * 2];
+        var wider = new RaftEntry[ring.length * 2];
         for (long index = start.index() + 1; index <= lastIndex(); index++) {
             wider[(int) (index & (wider.length - 1))] = get(index);
         }

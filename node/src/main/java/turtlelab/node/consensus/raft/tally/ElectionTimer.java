@@ -46,7 +46,7 @@ public final class ElectionTimer {
     /**
  * Leaves only a few heartbeat intervals, for when there is probably no leader.
  */
-    public void hurry() {
+    public void shorten() {
         int left = heartbeatTicks + random.nextInt(2 * heartbeatTicks);
         elapsed = Math.max(elapsed, timeout - left);
     }

@@ -35,7 +35,7 @@ final class InFlight {
     /**
  * Releases the appends acknowledged up to this index.
  */
-    void answered(long match) {
+    void acknowledge(long match) {
         while (!sent.isEmpty() && sent.getFirst().lastIndex() <= match) {
             bytes -= sent.removeFirst().bytes();
         }

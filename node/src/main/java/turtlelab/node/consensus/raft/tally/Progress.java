@@ -27,8 +27,8 @@ public final class Progress {
     private boolean probeSent;
     private boolean active;
     private long silentTicks;
-    private boolean answeredSinceBeat = true;
-    private long toldCommit;
+    private boolean ackedSinceHeartbeat = true;
+    private long sentCommit;
     private long lastRound;
 
     public Progress(long next, boolean active, int maxInFlight, int maxBytes) {
@@ -56,7 +56,7 @@ public final class Progress {
         return active;
     }
 
-    public void heard() {
+    public void markActive() {
         active = true;
         silentTicks = 0;
     }
@@ -80,7 +80,7 @@ public final class Progress {
         return lastRound;
     }
 
-    public void answeredRound(long round) {
+    public void ackRound(long round) {
         lastRound = Math.max(lastRound, round);
     }
 
@@ -94,7 +94,7 @@ public final class Progress {
 
     /** An append with entries up to the index went out. */
     public void sent(long lastIndex, long bytes, long commit) {
-        toldCommit = Math.max(toldCommit, Math.min(commit, lastIndex));
+        sentCommit = Math.max(sentCommit, Math.min(commit, lastIndex));
         if (state == State.PROBE) {
             probeSent = true;
         } else if (lastIndex >= next) {
@@ -107,21 +107,21 @@ public final class Progress {
  * Whether sending the commit index would advance the member's own.
  */
     public boolean lagsCommit(long commit) {
-        return toldCommit < Math.min(commit, match);
+        return sentCommit < Math.min(commit, match);
     }
 
-    public void toldCommit(long commit) {
-        toldCommit = Math.max(toldCommit, Math.min(commit, match));
+    public void sentCommit(long commit) {
+        sentCommit = Math.max(sentCommit, Math.min(commit, match));
     }
 
     /**
  * Records a match up to the index. The leader's log begins after {@code start}.
  */
     public void accepted(long index, long start) {
-        answeredSinceBeat = true;
+        ackedSinceHeartbeat = true;
         match = Math.max(match, index);
         next = Math.max(next, match + 1);
-        inFlight.answered(match);
+        inFlight.acknowledge(match);
         if (state == State.PROBE || (state == State.SNAPSHOT && match >= start)) {
             state = State.REPLICATE;
             next = match + 1;
@@ -131,10 +131,10 @@ public final class Progress {
 
     /**
  * Records a rejected append.
- * @param mayMeetAt the last index at which the logs can match
+ * @param matchHint the last index at which the logs can match
  * @return false if the rejection is stale
  */
-    public boolean refused(long previous, long mayMeetAt) {
+    public boolean rejected(long previous, long matchHint) {
         if (state == State.REPLICATE) {
             if (previous <= match) {
                 return false;
@@ -145,7 +145,7 @@ public final class Progress {
         if (state == State.SNAPSHOT || previous != next - 1) {
             return false;
         }
-        probe(Math.max(match + 1, Math.min(previous, mayMeetAt + 1)));
+        probe(Math.max(match + 1, Math.min(previous, matchHint + 1)));
         return true;
     }
 
@@ -168,15 +168,15 @@ public final class Progress {
     }
 
     /** A heartbeat interval is over: another probe may go out. */
-    public void beat() {
+    public void onHeartbeatInterval() {
         probeSent = false;
-        answeredSinceBeat = false;
+        ackedSinceHeartbeat = false;
     }
 
     /**
  * Whether pipelined entries have gone unacknowledged for a heartbeat interval.
  */
     public boolean stalled(long last) {
-        return state == State.REPLICATE && match < last && !answeredSinceBeat;
+        return state == State.REPLICATE && match < last && !ackedSinceHeartbeat;
     }
 }

@@ -9,8 +9,8 @@ import turtlelab.node.base.MemberId;
  */
 public final class ReadQueue {
     private final int limit;
-    private final List<Ask> waiting = new ArrayList<>();
-    private final List<Ask> inRound = new ArrayList<>();
+    private final List<PendingRead> waiting = new ArrayList<>();
+    private final List<PendingRead> inRound = new ArrayList<>();
     private long round;
     private long index;
 
@@ -21,13 +21,13 @@ public final class ReadQueue {
     /**
  * A pending read of a follower or of this node.
  */
-    public record Ask(MemberId from, long id) {}
+    public record PendingRead(MemberId from, long id) {}
 
     /**
  * Queues a read; false if the queue is full.
  */
-    public boolean add(Ask ask) {
-        return waiting.size() < limit && waiting.add(ask);
+    public boolean add(PendingRead read) {
+        return waiting.size() < limit && waiting.add(read);
     }
 
     public boolean roundWanted() {
@@ -61,7 +61,7 @@ public final class ReadQueue {
     }
 
     /** The round is confirmed: these may read at {@link #index}. */
-    public List<Ask> close() {
+    public List<PendingRead> close() {
         var confirmed = List.copyOf(inRound);
         inRound.clear();
         return confirmed;
@@ -70,7 +70,7 @@ public final class ReadQueue {
     /**
  * Removes and returns all reads without confirming them.
  */
-    public List<Ask> abandon() {
+    public List<PendingRead> abandon() {
         waiting.addAll(0, close());
         var abandoned = List.copyOf(waiting);
         waiting.clear();

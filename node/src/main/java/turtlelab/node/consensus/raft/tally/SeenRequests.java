@@ -11,15 +11,15 @@ import turtlelab.node.base.MemberId;
 public final class SeenRequests {
     private static final int COUNTER_BITS = 40;
     private static final int WIDTH = 4096;
-    private static final int RUNS = 256;
+    private static final int MAX_RUNS = 256;
 
     private final Map<Run, Window> windows =
-            new LinkedHashMap<>(RUNS, 0.75f, true) {
+            new LinkedHashMap<>(MAX_RUNS, 0.75f, true) {
                 private static final long serialVersionUID = 1;
 
                 @Override
                 protected boolean removeEldestEntry(Map.Entry<Run, Window> eldest) {
-                    return size() > RUNS;
+                    return size() > MAX_RUNS;
                 }
             };
 

@@ -26,30 +26,30 @@ final class AuthBody {
     /**
  * Thrown for invalid JSON or a value of the wrong type.
  */
-    static final class Senseless extends Exception {
+    static final class InvalidException extends Exception {
         private static final long serialVersionUID = 1L;
 
-        Senseless() {
+        InvalidException() {
             super("invalid JSON or unexpected type", null, false, false);
         }
     }
 
-    static AuthBody read(byte[] body) throws IOException, Senseless {
+    static AuthBody read(byte[] body) throws IOException, InvalidException {
         try {
             var root = JSON.readTree(body);
             if (root == null || !(root.isObject() || root.isNull())) {
-                throw new Senseless();
+                throw new InvalidException();
             }
             return new AuthBody(root);
         } catch (JsonProcessingException _) {
-            throw new Senseless();
+            throw new InvalidException();
         }
     }
 
     /**
  * Empty if absent.
  */
-    String text(String name) throws Senseless {
+    String text(String name) throws InvalidException {
         var node = field(root, name);
         return node.isEmpty() ? "" : text(node.get());
     }
@@ -57,14 +57,14 @@ final class AuthBody {
     /**
  * Null if absent.
  */
-    @Nullable List<String> texts(String name) throws Senseless {
+    @Nullable List<String> texts(String name) throws InvalidException {
         return texts(root, name);
     }
 
     /**
  * Null if absent.
  */
-    @Nullable V2Permissions permissions(String name) throws Senseless {
+    @Nullable V2Permissions permissions(String name) throws InvalidException {
         var node = field(root, name);
         if (node.isEmpty()) {
             return null;
@@ -77,13 +77,13 @@ final class AuthBody {
         return new V2Permissions(texts(lists, "read"), texts(lists, "write"));
     }
 
-    private static @Nullable List<String> texts(JsonNode object, String name) throws Senseless {
+    private static @Nullable List<String> texts(JsonNode object, String name) throws InvalidException {
         var node = field(object, name);
         if (node.isEmpty()) {
             return null;
         }
         if (!node.get().isArray()) {
-            throw new Senseless();
+            throw new InvalidException();
         }
         var texts = new ArrayList<String>();
         for (var each : node.get()) {
@@ -92,16 +92,16 @@ final class AuthBody {
         return texts;
     }
 
-    private static JsonNode object(JsonNode node) throws Senseless {
+    private static JsonNode object(JsonNode node) throws InvalidException {
         if (!node.isObject()) {
-            throw new Senseless();
+            throw new InvalidException();
         }
         return node;
     }
 
-    private static String text(JsonNode node) throws Senseless {
+    private static String text(JsonNode node) throws InvalidException {
         if (!node.isTextual()) {
-            throw new Senseless();
+            throw new InvalidException();
         }
         return node.asText();
     }

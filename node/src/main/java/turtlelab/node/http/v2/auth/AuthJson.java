@@ -56,7 +56,7 @@ final class AuthJson {
     /** All users; roles that do not exist are left out. */
     static String users(V2AuthView accounts) {
         if (accounts.users().isEmpty()) {
-            return new GoJson().begin().nothing("users").end() + "\n";
+            return new GoJson().begin().nullField("users").end() + "\n";
         }
         var writer = new AuthJson();
         writer.json.begin().beginArray("users");
@@ -107,7 +107,7 @@ final class AuthJson {
 
     private void list(String name, @Nullable List<String> texts) {
         if (texts == null) {
-            json.nothing(name);
+            json.nullField(name);
         } else {
             json.field(name, texts);
         }

@@ -8,13 +8,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import turtlelab.node.auth.Passwords;
-import turtlelab.node.auth.V2Guard;
-import turtlelab.node.http.GoText;
-import turtlelab.node.http.v2.wire.Callers;
+import turtlelab.node.auth.PasswordHasher;
+import turtlelab.node.auth.V2Authorizer;
+import turtlelab.node.http.GoHttpErrors;
+import turtlelab.node.http.v2.wire.V2Callers;
 import turtlelab.node.http.v2.wire.GoEscapes;
-import turtlelab.node.http.v2.wire.Replies;
-import turtlelab.node.http.v2.wire.Resource;
+import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.auth.V2AuthCommand;
@@ -31,36 +31,36 @@ public final class AuthRoutes {
     private static final String[] ALL = {"GET", "PUT", "DELETE"};
 
     private final Replica replica;
-    private final V2Guard guard;
-    private final Passwords passwords;
-    private final AuthChanges changes;
+    private final V2Authorizer guard;
+    private final PasswordHasher passwordHasher;
+    private final V2AuthProposer proposer;
 
-    public AuthRoutes(Replica replica, V2Guard guard, Passwords passwords) {
+    public AuthRoutes(Replica replica, V2Authorizer guard, PasswordHasher passwordHasher) {
         this.replica = replica;
         this.guard = guard;
-        this.passwords = passwords;
-        this.changes = new AuthChanges(replica);
+        this.passwordHasher = passwordHasher;
+        this.proposer = new V2AuthProposer(replica);
     }
 
     /**
  * A handler for one user or role.
  */
-    private interface OfOne {
+    private interface ItemHandler {
         void handle(Context ctx, String name) throws Exception;
     }
 
     public void register(RoutesConfig routes) {
-        Resource.of(PREFIX + "/enable", ALL).register(routes, this::enable);
-        collection(routes, "/users", ctx -> told(ctx, AuthJson.users(accounts())), this::user);
+        HttpResource.of(PREFIX + "/enable", ALL).register(routes, this::enable);
+        collection(routes, "/users", ctx -> ok(ctx, AuthJson.users(accounts())), this::user);
         collection(routes, "/roles", this::roles, this::role);
     }
 
     /**
  * Registers a collection and its elements, with and without a trailing slash.
  */
-    private void collection(RoutesConfig routes, String path, Handler list, OfOne one) {
-        Resource.of(PREFIX + path, "GET").register(routes, forRoot(list));
-        Resource.anyMethod(PREFIX + path + "/*")
+    private void collection(RoutesConfig routes, String path, Handler list, ItemHandler item) {
+        HttpResource.of(PREFIX + path, "GET").register(routes, forRoot(list));
+        HttpResource.anyMethod(PREFIX + path + "/*")
                 .register(
                         routes,
                         ctx -> {
@@ -68,9 +68,9 @@ public final class AuthRoutes {
                             if (names.length == 1) {
                                 only(ctx, forRoot(list), "GET");
                             } else if (names.length == 2) {
-                                only(ctx, forRoot(each -> one.handle(each, names[1])), ALL);
+                                only(ctx, forRoot(each -> item.handle(each, names[1])), ALL);
                             } else {
-                                Replies.message(ctx, 400, "Invalid path");
+                                V2Replies.message(ctx, 400, "Invalid path");
                             }
                         });
     }
@@ -84,39 +84,39 @@ public final class AuthRoutes {
         if (List.of(methods).contains(ctx.req().getMethod())) {
             handler.handle(ctx);
         } else {
-            GoText.methodNotAllowed(ctx, String.join(",", methods));
+            GoHttpErrors.methodNotAllowed(ctx, String.join(",", methods));
         }
     }
 
     private Handler forRoot(Handler handler) {
         return ctx -> {
             if (isRoot(ctx)) {
-                ctx.header(Replies.CLUSTER_ID, replica.clusterId().hex());
+                ctx.header(V2Replies.CLUSTER_ID, replica.clusterId().hex());
                 handler.handle(ctx);
             } else {
-                Replies.unauthorized(ctx);
+                V2Replies.unauthorized(ctx);
             }
         };
     }
 
     private boolean isRoot(Context ctx) throws InterruptedException {
-        return guard.isRoot(Callers.of(ctx));
+        return guard.isRoot(V2Callers.of(ctx));
     }
 
     private void enable(Context ctx) throws InterruptedException {
         if (ctx.req().getRequestURI().endsWith("/")) {
-            GoText.notFound(ctx);
+            GoHttpErrors.notFound(ctx);
             return;
         }
         if (!ctx.req().getMethod().equals("GET") && !isRoot(ctx)) {
-            Replies.unauthorized(ctx);
+            V2Replies.unauthorized(ctx);
             return;
         }
-        ctx.header(Replies.CLUSTER_ID, replica.clusterId().hex());
+        ctx.header(V2Replies.CLUSTER_ID, replica.clusterId().hex());
         switch (ctx.req().getMethod()) {
-            case "PUT" -> changes.make(ctx, new V2AuthCommand.Enable());
-            case "DELETE" -> changes.make(ctx, new V2AuthCommand.Disable());
-            default -> told(ctx, AuthJson.enabled(accounts().enabled()));
+            case "PUT" -> proposer.propose(ctx, new V2AuthCommand.Enable());
+            case "DELETE" -> proposer.propose(ctx, new V2AuthCommand.Disable());
+            default -> ok(ctx, AuthJson.enabled(accounts().enabled()));
         }
     }
 
@@ -124,18 +124,18 @@ public final class AuthRoutes {
         var roles = new TreeMap<String, V2Role>(V2Path.ORDER);
         roles.putAll(accounts().roles());
         accounts().role(V2Role.ROOT).ifPresent(root -> roles.put(root.name(), root));
-        told(ctx, AuthJson.roles(roles.values()));
+        ok(ctx, AuthJson.roles(roles.values()));
     }
 
     private void role(Context ctx, String name) throws IOException, InterruptedException {
         switch (ctx.req().getMethod()) {
             case "PUT" -> putRole(ctx, name);
-            case "DELETE" -> changes.make(ctx, new V2AuthCommand.DeleteRole(name));
+            case "DELETE" -> proposer.propose(ctx, new V2AuthCommand.DeleteRole(name));
             default ->
                     accounts()
                             .role(name)
                             .ifPresentOrElse(
-                                    role -> told(ctx, AuthJson.of(role)), () -> noRole(ctx, name));
+                                    role -> ok(ctx, AuthJson.of(role)), () -> noRole(ctx, name));
         }
     }
 
@@ -146,34 +146,34 @@ public final class AuthRoutes {
             var grant = body.permissions("grant");
             var revoke = body.permissions("revoke");
             if (!body.text("role").equals(name)) {
-                bad(ctx, "Role JSON name does not match the name in the URL");
+                badRequest(ctx, "Role JSON name does not match the name in the URL");
             } else if (isEmpty(grant) && isEmpty(revoke)) {
                 var given = permissions == null ? V2Permissions.NONE : permissions;
                 var role = new V2Role(name, given, grant, revoke);
-                changes.make(ctx, new V2AuthCommand.CreateRole(role));
+                proposer.propose(ctx, new V2AuthCommand.CreateRole(role));
             } else if (!isEmpty(permissions)) {
-                bad(ctx, "Role JSON contains both permissions and grant/revoke");
+                badRequest(ctx, "Role JSON contains both permissions and grant/revoke");
             } else {
-                changes.make(ctx, new V2AuthCommand.ChangeRole(name, grant, revoke));
+                proposer.propose(ctx, new V2AuthCommand.ChangeRole(name, grant, revoke));
             }
-        } catch (AuthBody.Senseless _) {
-            bad(ctx, "Invalid JSON in request body.");
+        } catch (AuthBody.InvalidException _) {
+            badRequest(ctx, "Invalid JSON in request body.");
         }
     }
 
     private void user(Context ctx, String name) throws IOException, InterruptedException {
         switch (ctx.req().getMethod()) {
             case "PUT" -> putUser(ctx, name);
-            case "DELETE" -> changes.make(ctx, new V2AuthCommand.DeleteUser(name));
-            default -> tellUser(ctx, name);
+            case "DELETE" -> proposer.propose(ctx, new V2AuthCommand.DeleteUser(name));
+            default -> getUser(ctx, name);
         }
     }
 
-    private void tellUser(Context ctx, String name) {
+    private void getUser(Context ctx, String name) {
         var known = accounts();
         var user = known.user(name);
         if (user.isEmpty()) {
-            Replies.message(ctx, 404, "auth: User " + name + " does not exist.");
+            V2Replies.message(ctx, 404, "auth: User " + name + " does not exist.");
             return;
         }
         var roles = new ArrayList<V2Role>();
@@ -185,7 +185,7 @@ public final class AuthRoutes {
             }
             roles.add(role.get());
         }
-        told(ctx, AuthJson.of(user.get(), roles));
+        ok(ctx, AuthJson.of(user.get(), roles));
     }
 
     private void putUser(Context ctx, String name) throws IOException, InterruptedException {
@@ -197,23 +197,23 @@ public final class AuthRoutes {
             var revoke = orEmpty(body.texts("revoke"));
             boolean granting = !grant.isEmpty() || !revoke.isEmpty();
             if (!body.text("user").equals(name)) {
-                bad(ctx, "User JSON name does not match the name in the URL");
+                badRequest(ctx, "User JSON name does not match the name in the URL");
             } else if (granting && !orEmpty(roles).isEmpty()) {
-                bad(ctx, "User JSON contains both roles and grant/revoke");
+                badRequest(ctx, "User JSON contains both roles and grant/revoke");
             } else {
-                var hash = password.isEmpty() ? null : passwords.hash(password);
+                var hash = password.isEmpty() ? null : passwordHasher.hash(password);
                 if (granting) {
-                    changes.make(ctx, new V2AuthCommand.ChangeUser(name, hash, grant, revoke));
+                    proposer.propose(ctx, new V2AuthCommand.ChangeUser(name, hash, grant, revoke));
                 } else if (roles == null) {
-                    changes.make(ctx, new V2AuthCommand.PutUser(name, hash));
+                    proposer.propose(ctx, new V2AuthCommand.PutUser(name, hash));
                 } else if (roles.isEmpty()) {
-                    changes.putWithEmptyRoles(ctx, new V2AuthCommand.PutUser(name, hash));
+                    proposer.putWithEmptyRoles(ctx, new V2AuthCommand.PutUser(name, hash));
                 } else {
-                    changes.make(ctx, new V2AuthCommand.CreateUser(name, hash, roles));
+                    proposer.propose(ctx, new V2AuthCommand.CreateUser(name, hash, roles));
                 }
             }
-        } catch (AuthBody.Senseless _) {
-            bad(ctx, "Invalid JSON in request body.");
+        } catch (AuthBody.InvalidException _) {
+            badRequest(ctx, "Invalid JSON in request body.");
         }
     }
 
@@ -222,15 +222,15 @@ public final class AuthRoutes {
     }
 
     private static void noRole(Context ctx, String name) {
-        Replies.message(ctx, 404, "auth: Role " + name + " does not exist.");
+        V2Replies.message(ctx, 404, "auth: Role " + name + " does not exist.");
     }
 
-    private static void bad(Context ctx, String why) {
-        Replies.message(ctx, 400, why);
+    private static void badRequest(Context ctx, String why) {
+        V2Replies.message(ctx, 400, why);
     }
 
-    private static void told(Context ctx, String json) {
-        Replies.json(ctx, 200, json);
+    private static void ok(Context ctx, String json) {
+        V2Replies.json(ctx, 200, json);
     }
 
     private static boolean isEmpty(@Nullable V2Permissions permissions) {
@@ -241,7 +241,7 @@ public final class AuthRoutes {
         return texts == null ? List.of() : texts;
     }
 
-    private static AuthBody body(Context ctx) throws IOException, AuthBody.Senseless {
+    private static AuthBody body(Context ctx) throws IOException, AuthBody.InvalidException {
         return AuthBody.read(ctx.req().getInputStream().readNBytes(MAX_BODY));
     }
 }

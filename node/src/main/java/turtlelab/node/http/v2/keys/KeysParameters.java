@@ -36,14 +36,14 @@ final class KeysParameters {
     static Checked check(String method, String path, GoForm form) {
         try {
             return new Checked.Good(new KeysParameters(form).request(method, path));
-        } catch (BadParameter e) {
+        } catch (ParameterException e) {
             return new Checked.Bad(e.code, e.reason);
         }
     }
 
-    private KeysRequest request(String method, String path) throws BadParameter {
+    private KeysRequest request(String method, String path) throws ParameterException {
         if (form.failure().isPresent()) {
-            throw new BadParameter(V2Code.INVALID_FORM, form.failure().get());
+            throw new ParameterException(V2Code.INVALID_FORM, form.failure().get());
         }
         long prevIndex = index("prevIndex");
         long waitIndex = index("waitIndex");
@@ -53,11 +53,11 @@ final class KeysParameters {
         boolean dir = flag("dir");
         boolean quorum = flag("quorum");
         boolean stream = flag("stream");
-        refuse(
+        rejectIf(
                 wait && !method.equals("GET"),
                 V2Code.INVALID_FIELD,
                 "\"wait\" can only be used with GET requests");
-        refuse(
+        rejectIf(
                 form.has("prevValue") && form.get("prevValue").isEmpty(),
                 V2Code.PREVIOUS_VALUE_REQUIRED,
                 "\"prevValue\" cannot be empty");
@@ -76,53 +76,53 @@ final class KeysParameters {
                 ttl);
     }
 
-    private long index(String name) throws BadParameter {
+    private long index(String name) throws ParameterException {
         return form.has(name) ? unsigned(name, V2Code.INDEX_NOT_A_NUMBER) : 0;
     }
 
-    private boolean flag(String name) throws BadParameter {
+    private boolean flag(String name) throws ParameterException {
         return form.has(name) && bool(name, "\"" + name + "\"");
     }
 
-    private OptionalLong ttl() throws BadParameter {
+    private OptionalLong ttl() throws ParameterException {
         return form.get("ttl").isEmpty()
                 ? OptionalLong.empty()
                 : OptionalLong.of(unsigned("ttl", V2Code.TTL_NOT_A_NUMBER));
     }
 
-    private Optional<Boolean> prevExist() throws BadParameter {
+    private Optional<Boolean> prevExist() throws ParameterException {
         return form.has("prevExist")
                 ? Optional.of(bool("prevExist", "prevExist"))
                 : Optional.empty();
     }
 
-    private boolean refresh(OptionalLong ttl) throws BadParameter {
+    private boolean refresh(OptionalLong ttl) throws ParameterException {
         boolean refresh = form.has("refresh") && bool("refresh", "refresh");
-        refuse(
+        rejectIf(
                 refresh && !form.get("value").isEmpty(),
                 V2Code.VALUE_ON_REFRESH,
                 "A value was provided on a refresh");
-        refuse(refresh && ttl.isEmpty(), V2Code.TTL_REQUIRED_ON_REFRESH, "No TTL value set");
+        rejectIf(refresh && ttl.isEmpty(), V2Code.TTL_REQUIRED_ON_REFRESH, "No TTL value set");
         return refresh;
     }
 
-    private boolean bool(String name, String shown) throws BadParameter {
+    private boolean bool(String name, String shown) throws ParameterException {
         var value = form.get(name);
-        refuse(
+        rejectIf(
                 !TRUE.contains(value) && !FALSE.contains(value),
                 V2Code.INVALID_FIELD,
                 "invalid value for " + shown);
         return TRUE.contains(value);
     }
 
-    private long unsigned(String name, V2Code code) throws BadParameter {
+    private long unsigned(String name, V2Code code) throws ParameterException {
         var value = form.get(name);
         var cause = "invalid value for \"" + name + "\"";
-        refuse(value.isEmpty() || !value.chars().allMatch(KeysParameters::isDigit), code, cause);
+        rejectIf(value.isEmpty() || !value.chars().allMatch(KeysParameters::isDigit), code, cause);
         try {
             return Long.parseUnsignedLong(value);
         } catch (NumberFormatException e) {
-            throw new BadParameter(code, cause);
+            throw new ParameterException(code, cause);
         }
     }
 
@@ -130,21 +130,21 @@ final class KeysParameters {
         return c >= '0' && c <= '9';
     }
 
-    private static void refuse(boolean bad, V2Code code, String cause) throws BadParameter {
+    private static void rejectIf(boolean bad, V2Code code, String cause) throws ParameterException {
         if (bad) {
-            throw new BadParameter(code, cause);
+            throw new ParameterException(code, cause);
         }
     }
 
     /**
  * Aborts the validation; never escapes this class.
  */
-    private static final class BadParameter extends Exception {
+    private static final class ParameterException extends Exception {
         private static final long serialVersionUID = 1L;
         private final V2Code code;
         private final String reason;
 
-        BadParameter(V2Code code, String cause) {
+        ParameterException(V2Code code, String cause) {
             super(cause, null, false, false);
             this.code = code;
             this.reason = cause;

@@ -3,8 +3,8 @@ package turtlelab.node.http.v2.keys;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import turtlelab.node.http.v2.wire.EventJson;
-import turtlelab.node.http.v2.wire.Replies;
+import turtlelab.node.http.v2.wire.V2EventJson;
+import turtlelab.node.http.v2.wire.V2Replies;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Result;
@@ -23,11 +23,11 @@ public record KeysReply(int status, Map<String, String> headers, String body) {
             case V2Result.Event event -> {
                 var brief = noValueOnSuccess && mayBeBrief(event);
                 var headers = new LinkedHashMap<String, String>();
-                Replies.moment(headers::put, replica, event.index());
+                V2Replies.indexHeaders(headers::put, replica, event.index());
                 yield new KeysReply(
                         event.created() ? 201 : 200,
                         headers,
-                        brief ? EventJson.actionOnly(event) : EventJson.of(event, now));
+                        brief ? V2EventJson.actionOnly(event) : V2EventJson.of(event, now));
             }
             case V2Result.Error error -> error(replica, error);
             case V2Result.Expired _ ->
@@ -51,9 +51,9 @@ public record KeysReply(int status, Map<String, String> headers, String body) {
 
     private static KeysReply error(Replica replica, V2Result.Error error) {
         var headers = new LinkedHashMap<String, String>();
-        headers.put(Replies.CLUSTER_ID, replica.clusterId().hex());
+        headers.put(V2Replies.CLUSTER_ID, replica.clusterId().hex());
         headers.put("X-Etcd-Index", Long.toString(error.index()));
-        return new KeysReply(status(error.code()), headers, EventJson.of(error));
+        return new KeysReply(status(error.code()), headers, V2EventJson.of(error));
     }
 
     private static boolean mayBeBrief(V2Result.Event event) {

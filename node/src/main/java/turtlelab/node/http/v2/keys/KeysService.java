@@ -2,9 +2,9 @@ package turtlelab.node.http.v2.keys;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import turtlelab.node.auth.Caller;
-import turtlelab.node.auth.V2Guard;
-import turtlelab.node.base.Time;
+import turtlelab.node.auth.V2Credentials;
+import turtlelab.node.auth.V2Authorizer;
+import turtlelab.node.base.TimeSource;
 import turtlelab.node.http.v2.wire.GoForm;
 import turtlelab.node.http.v2.wire.RaftFailures;
 import turtlelab.node.replica.Outcome;
@@ -12,7 +12,7 @@ import turtlelab.node.replica.Outcome.Reason;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.Command;
 import turtlelab.node.state.Rejection;
-import turtlelab.node.state.Result;
+import turtlelab.node.state.ApplyResult;
 import turtlelab.node.state.v2.V2Code;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Path;
@@ -22,12 +22,12 @@ import turtlelab.node.state.v2.V2Path;
  */
 public final class KeysService {
     private final Replica replica;
-    private final Time time;
-    private final V2Guard guard;
+    private final TimeSource time;
+    private final V2Authorizer guard;
     private final ReadCounts reads;
     private final RequestCounts requests = new RequestCounts();
 
-    public KeysService(Replica replica, Time time, V2Guard guard, ReadCounts reads) {
+    public KeysService(Replica replica, TimeSource time, V2Authorizer guard, ReadCounts reads) {
         this.replica = replica;
         this.time = time;
         this.guard = guard;
@@ -38,7 +38,7 @@ public final class KeysService {
  * An unvalidated request.
  * @param key the path after {@code /v2/keys}, decoded but not normalized
  */
-    public record Question(String method, String key, GoForm form, Caller caller) {
+    public record RawRequest(String method, String key, GoForm form, V2Credentials caller) {
         private boolean isRead() {
             return method.equals("GET") || method.equals("HEAD");
         }
@@ -47,34 +47,34 @@ public final class KeysService {
     /**
  * How a request is answered.
  */
-    public sealed interface Answer {
+    public sealed interface Response {
         /**
  * An immediate reply.
  */
-        record Ready(KeysReply reply) implements Answer {}
+        record Ready(KeysReply reply) implements Response {}
 
         /**
  * A reply after consensus or the replica's deadline. The consumer builds the reply, to keep that work off the thread that completes the future.
  */
-        record Later(CompletableFuture<Supplier<KeysReply>> reply) implements Answer {}
+        record Later(CompletableFuture<Supplier<KeysReply>> reply) implements Response {}
 
         /**
  * A watch, which needs a transport that can wait for events.
  */
-        record Events(KeysRequest request) implements Answer {}
+        record Events(KeysRequest request) implements Response {}
     }
 
     /**
  * Replies or starts a Raft operation. Never blocks while authentication is off; checking a password is slow.
  */
-    public Answer ask(Question question) throws InterruptedException {
-        var method = question.method();
-        var path = V2Path.clean(question.key());
-        return switch (KeysParameters.check(method, path, question.form())) {
+    public Response handle(RawRequest raw) throws InterruptedException {
+        var method = raw.method();
+        var path = V2Path.clean(raw.key());
+        return switch (KeysParameters.check(method, path, raw.form())) {
             case KeysParameters.Checked.Bad(var code, var cause) ->
-                    new Answer.Ready(KeysReply.refused(replica, code, cause));
-            case KeysParameters.Checked.Good(var request) when !isAllowed(question, request) ->
-                    new Answer.Ready(
+                    new Response.Ready(KeysReply.refused(replica, code, cause));
+            case KeysParameters.Checked.Good(var request) when !isAllowed(raw, request) ->
+                    new Response.Ready(
                             KeysReply.refused(
                                     replica, V2Code.UNAUTHORIZED, "Insufficient credentials"));
             case KeysParameters.Checked.Good(var request) -> serve(method, request);
@@ -88,7 +88,7 @@ public final class KeysService {
         return requests;
     }
 
-    private Answer serve(String method, KeysRequest request) {
+    private Response serve(String method, KeysRequest request) {
         var flags = request.flags();
         var counted = flags.quorum() && method.equals("GET") ? "QGET" : method;
         if (!flags.waiting()) {
@@ -112,30 +112,30 @@ public final class KeysService {
     /**
  * etcd matches permissions against the path without normalizing it.
  */
-    private boolean isAllowed(Question question, KeysRequest request) throws InterruptedException {
-        return guard.mayReach(
-                question.caller(),
-                new V2Guard.Reach(question.key(), request.flags().recursive(), !question.isRead()));
+    private boolean isAllowed(RawRequest raw, KeysRequest request) throws InterruptedException {
+        return guard.mayAccess(
+                raw.caller(),
+                new V2Authorizer.Access(raw.key(), request.flags().recursive(), !raw.isRead()));
     }
 
-    private Answer read(String method, KeysRequest request) {
+    private Response read(String method, KeysRequest request) {
         var flags = request.flags();
         if (flags.waiting() && !flags.quorum()) { // A quorum read never waits, as in etcd.
-            return new Answer.Events(request);
+            return new Response.Events(request);
         }
         if (!flags.quorum()) {
-            return new Answer.Ready(requests.answered(method, get(request)));
+            return new Response.Ready(requests.completed(method, get(request)));
         }
-        return new Answer.Later(
-                replica.readPoint()
+        return new Response.Later(
+                replica.readIndex()
                         .thenApply(
                                 point ->
                                         () ->
-                                                requests.answered(
+                                                requests.completed(
                                                         method, confirmed(point, request))));
     }
 
-    private KeysReply confirmed(Outcome.ReadPoint point, KeysRequest request) {
+    private KeysReply confirmed(Outcome.ReadIndex point, KeysRequest request) {
         if (point.refusal().isPresent()) {
             return KeysReply.failed(replica, RaftFailures.text(point.refusal().get()));
         }
@@ -149,22 +149,22 @@ public final class KeysService {
         return KeysReply.result(replica, result, false, time.now());
     }
 
-    private Answer write(String method, KeysRequest request, V2Command command) {
-        return new Answer.Later(
+    private Response write(String method, KeysRequest request, V2Command command) {
+        return new Response.Later(
                 replica.execute(new Command.V2(command))
                         .thenApply(
                                 outcome ->
                                         () ->
-                                                requests.answered(
+                                                requests.completed(
                                                         method, written(outcome, request))));
     }
 
     private KeysReply written(Outcome outcome, KeysRequest request) {
         return switch (outcome) {
-            case Outcome.Applied(Result.V2(var result), _, _) ->
+            case Outcome.Applied(ApplyResult.V2(var result), _, _) ->
                     KeysReply.result(
                             replica, result, request.flags().noValueOnSuccess(), time.now());
-            case Outcome.Applied(Result.Refused(var why), _, _)
+            case Outcome.Applied(ApplyResult.Refused(var why), _, _)
                     when why == Rejection.REQUEST_TOO_LARGE ->
                     KeysReply.refused(
                             replica, V2Code.INVALID_FORM, "etcdserver: request is too large");

@@ -6,15 +6,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.atomic.AtomicReference;
 import turtlelab.node.base.MemberId;
-import turtlelab.node.base.Time;
-import turtlelab.node.consensus.Role;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.consensus.RaftRole;
 import turtlelab.node.http.v2.keys.ReadCounts;
-import turtlelab.node.http.v2.watch.WatchHub;
+import turtlelab.node.http.v2.watch.V2WatchHub;
 import turtlelab.node.http.v2.wire.GoDurationText;
 import turtlelab.node.http.v2.wire.GoJson;
 import turtlelab.node.http.v2.wire.GoTimeText;
-import turtlelab.node.http.v2.wire.Replies;
-import turtlelab.node.http.v2.wire.Resource;
+import turtlelab.node.http.v2.wire.V2Replies;
+import turtlelab.node.http.v2.wire.HttpResource;
 import turtlelab.node.peer.traffic.AppendTraffic;
 import turtlelab.node.replica.Replica;
 import turtlelab.node.state.MemberTable.MemberInfo;
@@ -26,7 +26,7 @@ import turtlelab.node.state.v2.V2Counts;
  */
 public final class StatsRoutes {
     private final Replica replica;
-    private final Time time;
+    private final TimeSource time;
     private final AppendTraffic traffic;
     private final Counts counts;
     private final Instant startTime;
@@ -35,9 +35,9 @@ public final class StatsRoutes {
     /**
  * The counters that are local to this member's v2 API.
  */
-    public record Counts(ReadCounts reads, WatchHub hub) {}
+    public record Counts(ReadCounts reads, V2WatchHub hub) {}
 
-    public StatsRoutes(Replica replica, Time time, AppendTraffic traffic, Counts counts) {
+    public StatsRoutes(Replica replica, TimeSource time, AppendTraffic traffic, Counts counts) {
         this.replica = replica;
         this.time = time;
         this.traffic = traffic;
@@ -47,15 +47,15 @@ public final class StatsRoutes {
     }
 
     public void register(RoutesConfig routes) {
-        Resource.of("/v2/stats/self", "GET").register(routes, this::self);
-        Resource.of("/v2/stats/leader", "GET").register(routes, this::leader);
-        Resource.of("/v2/stats/store", "GET").register(routes, this::store);
+        HttpResource.of("/v2/stats/self", "GET").register(routes, this::self);
+        HttpResource.of("/v2/stats/leader", "GET").register(routes, this::leader);
+        HttpResource.of("/v2/stats/store", "GET").register(routes, this::store);
     }
 
     /**
  * Records the time of a leader change. Without this call the next request records it.
  */
-    public void leads(MemberId leader) {
+    public void leaderChanged(MemberId leader) {
         leadership(leader);
     }
 
@@ -83,22 +83,22 @@ public final class StatsRoutes {
                 .field("startTime", GoTimeText.of(leads.since))
                 .end();
         appends(json, status.role());
-        Replies.json(ctx, 200, json.toString());
+        V2Replies.json(ctx, 200, json.toString());
     }
 
     /**
  * As in etcd, a leader reports its send rate and a follower its receive rate.
  */
-    private void appends(GoJson json, Role role) {
+    private void appends(GoJson json, RaftRole role) {
         var received = traffic.received();
         var sent = traffic.sent();
         json.field("recvAppendRequestCnt", received.count());
-        if (role == Role.FOLLOWER || role == Role.LEARNER) {
+        if (role == RaftRole.FOLLOWER || role == RaftRole.LEARNER) {
             json.unlessZero("recvPkgRate", received.perSecond());
             json.unlessZero("recvBandwidthRate", received.bytesPerSecond());
         }
         json.field("sendAppendRequestCnt", sent.count());
-        if (role == Role.LEADER) {
+        if (role == RaftRole.LEADER) {
             json.unlessZero("sendPkgRate", sent.perSecond());
             json.unlessZero("sendBandwidthRate", sent.bytesPerSecond());
         }
@@ -110,7 +110,7 @@ public final class StatsRoutes {
                 noted -> noted.leader.equals(leader) ? noted : new Leadership(leader, time.now()));
     }
 
-    private static String state(Role role) {
+    private static String state(RaftRole role) {
         return switch (role) {
             case LEADER -> "StateLeader";
             case CANDIDATE, PRE_CANDIDATE -> "StateCandidate";
@@ -120,8 +120,8 @@ public final class StatsRoutes {
 
     private void leader(Context ctx) {
         var status = replica.status();
-        if (status.role() != Role.LEADER) {
-            Replies.message(ctx, 403, "not current leader");
+        if (status.role() != RaftRole.LEADER) {
+            V2Replies.message(ctx, 403, "not current leader");
             return;
         }
         var json = new GoJson().begin().field("leader", status.self().hex());
@@ -131,12 +131,12 @@ public final class StatsRoutes {
                 follower(json, follower);
             }
         }
-        Replies.json(ctx, 200, json.end().end().toString());
+        V2Replies.json(ctx, 200, json.end().end().toString());
     }
 
     private void follower(GoJson json, MemberId id) {
-        var figures = traffic.follower(id);
-        var latency = figures.latency();
+        var stats = traffic.follower(id);
+        var latency = stats.latency();
         json.name(id.hex()).begin();
         json.name("latency").begin();
         json.field("current", latency.current());
@@ -144,7 +144,7 @@ public final class StatsRoutes {
         json.field("standardDeviation", latency.standardDeviation());
         json.field("minimum", latency.minimum()).field("maximum", latency.maximum()).end();
         json.name("counts").begin();
-        json.field("fail", figures.failures()).field("success", figures.successes()).end();
+        json.field("fail", stats.failures()).field("success", stats.successes()).end();
         json.end();
     }
 
@@ -161,7 +161,7 @@ public final class StatsRoutes {
         pair(json, "compareAndDelete", writes, V2Action.COMPARE_AND_DELETE);
         json.field("expireCount", writes.successes(V2Action.EXPIRE));
         json.field("watchers", counts.hub.watchers());
-        Replies.json(ctx, 200, json.end().toString());
+        V2Replies.json(ctx, 200, json.end().toString());
     }
 
     private static void pair(GoJson json, String name, V2Counts counts, V2Action action) {

@@ -7,35 +7,35 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import turtlelab.node.base.Time;
-import turtlelab.node.front.http.ClientLine;
-import turtlelab.node.http.v2.wire.EventJson;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.front.http.ClientConnection;
+import turtlelab.node.http.v2.wire.V2EventJson;
 import turtlelab.node.state.v2.V2Result.Event;
 
 /**
  * The response to a v2 watch: headers at once, then one JSON line per event. It holds no thread while waiting, and ends with the watcher.
  */
-final class LongPoll implements Watcher.Client {
+final class LongPoll implements V2Watcher.Client {
     private static final Logger LOG = LoggerFactory.getLogger(LongPoll.class);
 
-    private final ClientLine line;
+    private final ClientConnection connection;
     private final OutputStream body;
-    private final Time time;
+    private final TimeSource time;
     private final CompletableFuture<Void> end = new CompletableFuture<>();
 
-    private LongPoll(ClientLine line, OutputStream body, Time time) {
-        this.line = line;
+    private LongPoll(ClientConnection connection, OutputStream body, TimeSource time) {
+        this.connection = connection;
         this.body = body;
         this.time = time;
     }
 
     /** Sends the headers, which {@code ctx} holds already. */
-    static LongPoll begin(Context ctx, Time time) throws IOException {
+    static LongPoll begin(Context ctx, TimeSource time) throws IOException {
         var body = ctx.res().getOutputStream(); // Javalin's own stream swallows a flush.
         ctx.res().flushBuffer();
-        var line = ClientLine.of(ctx.req());
-        line.stayOpen();
-        return new LongPoll(line, body, time);
+        var connection = ClientConnection.of(ctx.req());
+        connection.disableIdleTimeout();
+        return new LongPoll(connection, body, time);
     }
 
     /**
@@ -43,33 +43,33 @@ final class LongPoll implements Watcher.Client {
  */
     @Override
     public boolean send(Event event) {
-        line.restore();
+        connection.restoreIdleTimeout();
         try {
-            body.write(EventJson.of(event, time.now()).getBytes(StandardCharsets.UTF_8));
+            body.write(V2EventJson.of(event, time.now()).getBytes(StandardCharsets.UTF_8));
             body.flush();
             return true;
         } catch (IOException e) {
             LOG.debug("watch client disconnected", e);
             return false;
         } finally {
-            line.stayOpen();
+            connection.disableIdleTimeout();
         }
     }
 
     @Override
     public void end() {
-        line.restore();
+        connection.restoreIdleTimeout();
         end.complete(null);
     }
 
-    ClientLine line() {
-        return line;
+    ClientConnection connection() {
+        return connection;
     }
 
     /**
  * Completes when the response has ended.
  */
-    CompletableFuture<Void> whenOver() {
+    CompletableFuture<Void> whenEnded() {
         return end;
     }
 }

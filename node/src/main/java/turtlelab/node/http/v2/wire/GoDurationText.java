@@ -26,10 +26,10 @@ public final class GoDurationText {
         if (nanos < 1_000_000_000) {
             return decimal(nanos, 6) + "ms";
         }
-        return whole(duration);
+        return withSeconds(duration);
     }
 
-    private static String whole(Duration duration) {
+    private static String withSeconds(Duration duration) {
         var seconds =
                 decimal(duration.toSecondsPart() * 1_000_000_000L + duration.toNanosPart(), 9);
         if (duration.toMinutes() == 0) {

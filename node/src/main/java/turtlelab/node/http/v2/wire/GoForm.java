@@ -23,7 +23,7 @@ public final class GoForm {
     /**
  * Far more than v2 uses; a map of millions would take a hundred times the body's size.
  */
-    static final int MOST_NAMES = 1000;
+    static final int MAX_NAMES = 1000;
 
     private static final String URL_ENCODED = "application/x-www-form-urlencoded";
 
@@ -34,7 +34,7 @@ public final class GoForm {
  * The parts of a request that carry parameters.
  */
     public record Source(
-            boolean bodyCounts, @Nullable String contentType, InputStream body, String query) {}
+            boolean usesBody, @Nullable String contentType, InputStream body, String query) {}
 
     private GoForm() {}
 
@@ -43,7 +43,7 @@ public final class GoForm {
  */
     public static GoForm read(Source source) throws IOException {
         var form = new GoForm();
-        if (source.bodyCounts) {
+        if (source.usesBody) {
             form.readBody(source);
         }
         form.parse(source.query);
@@ -91,7 +91,7 @@ public final class GoForm {
 
     private void parse(String query) {
         @Nullable String first = null;
-        for (int from = 0; from <= query.length() && values.size() <= MOST_NAMES; ) {
+        for (int from = 0; from <= query.length() && values.size() <= MAX_NAMES; ) {
             int end = query.indexOf('&', from);
             end = end < 0 ? query.length() : end;
             var pair = query.substring(from, end);
@@ -99,12 +99,12 @@ public final class GoForm {
             if (pair.contains(";")) {
                 first = "invalid semicolon separator in query";
             } else if (!pair.isEmpty()) {
-                var wrong = parsePair(pair);
-                first = first == null ? wrong : first;
+                var error = parsePair(pair);
+                first = first == null ? error : first;
             }
         }
-        if (values.size() > MOST_NAMES) {
-            first = "more than " + MOST_NAMES + " parameters";
+        if (values.size() > MAX_NAMES) {
+            first = "more than " + MAX_NAMES + " parameters";
         }
         failure = failure == null ? first : failure;
     }
@@ -116,9 +116,9 @@ public final class GoForm {
         int equals = pair.indexOf('=');
         var name = equals < 0 ? pair : pair.substring(0, equals);
         var value = equals < 0 ? "" : pair.substring(equals + 1);
-        var wrong = GoEscapes.firstBad(name).or(() -> GoEscapes.firstBad(value));
-        if (wrong.isPresent()) {
-            return "invalid URL escape " + GoJson.quoted(wrong.get());
+        var error = GoEscapes.firstBad(name).or(() -> GoEscapes.firstBad(value));
+        if (error.isPresent()) {
+            return "invalid URL escape " + GoJson.quoted(error.get());
         }
         values.putIfAbsent(GoEscapes.decodeQuery(name), GoEscapes.decodeQuery(value));
         return null;

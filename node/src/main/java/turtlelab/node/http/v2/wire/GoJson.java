@@ -43,7 +43,7 @@ public final class GoJson {
     }
 
     /** A field that is null. */
-    public GoJson nothing(String name) {
+    public GoJson nullField(String name) {
         name(name);
         text.append("null");
         return this;

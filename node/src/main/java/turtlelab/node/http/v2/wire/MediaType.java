@@ -27,13 +27,13 @@ public record MediaType(String essence, Optional<String> failure) {
         int semicolon = text.indexOf(';');
         var essence = (semicolon < 0 ? text : text.substring(0, semicolon)).strip();
         essence = essence.toLowerCase(Locale.ROOT);
-        var wrong = wrong(essence);
-        return wrong.isPresent()
-                ? new MediaType("", wrong)
+        var error = error(essence);
+        return error.isPresent()
+                ? new MediaType("", error)
                 : withParameters(essence, semicolon < 0 ? "" : text.substring(semicolon));
     }
 
-    private static Optional<String> wrong(String essence) {
+    private static Optional<String> error(String essence) {
         var parts = ESSENCE.matcher(essence);
         boolean begins = parts.lookingAt();
         if (!begins || parts.group("type") == null) {

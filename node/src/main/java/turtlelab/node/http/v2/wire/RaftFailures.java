@@ -1,6 +1,6 @@
 package turtlelab.node.http.v2.wire;
 
-import turtlelab.node.consensus.Refusal;
+import turtlelab.node.consensus.RaftRefusal;
 import turtlelab.node.replica.Outcome.Reason;
 
 /**
@@ -17,7 +17,7 @@ public final class RaftFailures {
         };
     }
 
-    public static String text(Refusal refusal) {
+    public static String text(RaftRefusal refusal) {
         return switch (refusal) {
             case NO_LEADER -> "etcdserver: no leader";
             case OVERLOADED -> "etcdserver: too many requests";

@@ -5,7 +5,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The packed revisions (see {@link Packed}) of one key's versions, ascending. Immutable for readers: a key's next history shares the array of older versions, but readers never look beyond their own count. Kept small because the heap holds one per key.
+ * The packed revisions (see {@link PackedRevision}) of one key's versions, ascending. Immutable for readers: a key's next history shares the array of older versions, but readers never look beyond their own count. Kept small because the heap holds one per key.
  */
 public final class KeyHistory {
     /** Stands for "no version". */
@@ -19,27 +19,27 @@ public final class KeyHistory {
     private final long @Nullable [] older;
     private final int olderCount;
 
-    private KeyHistory(long newest, Life life, long @Nullable [] older, int olderCount) {
+    private KeyHistory(long newest, Generation generation, long @Nullable [] older, int olderCount) {
         this.newest = newest;
-        this.createRevision = life.createRevision;
-        this.version = life.version;
+        this.createRevision = generation.createRevision;
+        this.version = generation.version;
         this.older = older;
         this.olderCount = olderCount;
     }
 
     /**
- * A key's create revision and version; {@link #OVER} for a deleted key.
+ * A key's create revision and version; {@link #DELETED} for a deleted key.
  */
-    public record Life(long createRevision, long version) {
-        public static final Life OVER = new Life(0, 0);
+    public record Generation(long createRevision, long version) {
+        public static final Generation DELETED = new Generation(0, 0);
     }
 
-    public static KeyHistory startingWith(long packed, Life life) {
-        return new KeyHistory(packed, life, null, 0);
+    public static KeyHistory startingWith(long packed, Generation generation) {
+        return new KeyHistory(packed, generation, null, 0);
     }
 
     /** With one more version. Must be called on a key's last history only, by the one writer. */
-    public KeyHistory with(long packed, Life life) {
+    public KeyHistory with(long packed, Generation generation) {
         var array = older;
         if (array == null) {
             array = new long[1];
@@ -47,7 +47,7 @@ public final class KeyHistory {
             array = Arrays.copyOf(array, olderCount + (olderCount >> 1) + 1);
         }
         array[olderCount] = newest;
-        return new KeyHistory(packed, life, array, olderCount + 1);
+        return new KeyHistory(packed, generation, array, olderCount + 1);
     }
 
     public long newest() {
@@ -55,19 +55,19 @@ public final class KeyHistory {
     }
 
     public boolean isLive() {
-        return !Packed.isDeletion(newest);
+        return !PackedRevision.isDeletion(newest);
     }
 
     /**
  * The key's generation as of its newest version.
  */
-    public Life life() {
-        return new Life(createRevision, version);
+    public Generation generation() {
+        return new Generation(createRevision, version);
     }
 
     /** The newest version at or before a revision; {@link #NONE} when there is none. */
     public long at(long revision) {
-        var limit = Packed.lastOf(revision);
+        var limit = PackedRevision.lastOf(revision);
         if (newest <= limit) {
             return newest;
         }
@@ -81,14 +81,14 @@ public final class KeyHistory {
  * @return null if nothing is left; this history if nothing was dropped
  */
     public @Nullable KeyHistory compactedTo(long revision, LongConsumer removed) {
-        var limit = Packed.lastOf(revision);
+        var limit = PackedRevision.lastOf(revision);
         var last = newest <= limit ? olderCount : olderUpTo(limit);
         if (last < 0) {
             return this;
         }
         var packed = version(last);
-        var goes = Packed.isDeletion(packed) && Packed.mainOf(packed) < revision;
-        var first = goes ? last + 1 : last;
+        var dropped = PackedRevision.isDeletion(packed) && PackedRevision.mainOf(packed) < revision;
+        var first = dropped ? last + 1 : last;
         if (first == 0) {
             return this;
         }
@@ -101,7 +101,7 @@ public final class KeyHistory {
     /** Whether a compaction to a revision keeps a version that is at or before it. */
     public boolean keeps(long packed, long compacted) {
         return at(compacted) == packed
-                && !(Packed.isDeletion(packed) && Packed.mainOf(packed) < compacted);
+                && !(PackedRevision.isDeletion(packed) && PackedRevision.mainOf(packed) < compacted);
     }
 
     /** About how many bytes of the heap the older versions take. */
@@ -111,10 +111,10 @@ public final class KeyHistory {
 
     private KeyHistory startingAt(int first) {
         if (older == null || first == olderCount) {
-            return new KeyHistory(newest, life(), null, 0);
+            return new KeyHistory(newest, generation(), null, 0);
         }
         var rest = Arrays.copyOfRange(older, first, olderCount);
-        return new KeyHistory(newest, life(), rest, rest.length);
+        return new KeyHistory(newest, generation(), rest, rest.length);
     }
 
     private long version(int position) {

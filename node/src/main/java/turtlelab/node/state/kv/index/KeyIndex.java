@@ -9,16 +9,16 @@ import turtlelab.node.state.kv.KeyRange;
  * An ordered in-memory index of all keys and their histories: about 100 bytes of heap for a 20-byte key, with long keys off-heap. The apply thread writes; any thread reads without locks. <p>It is a copy-on-write B+ tree: a new key replaces its leaf by a copy, with one store into the parent; a new history for a known key is one store into the leaf. A reader that holds a replaced node sees a slightly older tree. That is safe because it captured a published revision first, everything up to which was already indexed, and it ignores newer versions. (A skip list has three times the cache misses and takes 25 more bytes per key.)
  */
 public final class KeyIndex {
-    private static final int FULL = 64;
-    private static final int MOST_LEVELS = 32;
+    private static final int NODE_CAPACITY = 64;
+    private static final int MAX_LEVELS = 32;
 
     /**
  * A history, its two slots in a leaf, and what its tombstone will add.
  */
     private static final int ENTRY_BYTES = 88;
 
-    private final Names names;
-    private @Nullable KeyIndex before;
+    private final KeyPool pool;
+    private @Nullable KeyIndex predecessor;
     private volatile KeyNode root = KeyNode.emptyLeaf();
     private volatile int keys;
     private volatile long heapBytes;
@@ -26,41 +26,41 @@ public final class KeyIndex {
     /**
  * The off-heap size when a successor was created; negative until then.
  */
-    private volatile long outsideAtLast = -1;
+    private volatile long frozenOffHeapBytes = -1;
 
-    private final KeyNode[] path = new KeyNode[MOST_LEVELS];
-    private final int[] steps = new int[MOST_LEVELS];
+    private final KeyNode[] path = new KeyNode[MAX_LEVELS];
+    private final int[] steps = new int[MAX_LEVELS];
 
     /**
  * Creates an empty index.
- * @param room allocates memory for long keys
+ * @param allocator allocates memory for long keys
  */
-    public KeyIndex(NameRoom room) {
-        this(new Names(room), null);
+    public KeyIndex(KeyAllocator allocator) {
+        this(new KeyPool(allocator), null);
     }
 
-    private KeyIndex(Names names, @Nullable KeyIndex before) {
-        this.names = names;
-        this.before = before;
+    private KeyIndex(KeyPool pool, @Nullable KeyIndex predecessor) {
+        this.pool = pool;
+        this.predecessor = predecessor;
     }
 
     /**
- * An index that replaces this one, which must no longer change; they share common long keys. Fill it, then call {@link #settle}.
+ * An index that replaces this one, which must no longer change; they share common long keys. Fill it, then call {@link #releasePredecessor}.
  */
     public KeyIndex successor() {
-        outsideAtLast = names.pieceBytes();
-        return new KeyIndex(names, this);
+        frozenOffHeapBytes = pool.slabBytes();
+        return new KeyIndex(pool, this);
     }
 
     /**
  * Releases the keys that only the predecessor had; its current readers can still use them.
  */
-    public void settle() {
-        if (before != null) {
-            for (var walk = before.behind(null); walk.next(); ) {
-                names.forget(walk.name());
+    public void releasePredecessor() {
+        if (predecessor != null) {
+            for (var cursor = predecessor.after(null); cursor.next(); ) {
+                pool.release(cursor.name());
             }
-            before = null;
+            predecessor = null;
         }
     }
 
@@ -73,8 +73,8 @@ public final class KeyIndex {
  * Its memory use. Any thread.
  */
     public KeyMemory memory() {
-        var last = outsideAtLast;
-        return new KeyMemory(heapBytes, last < 0 ? names.pieceBytes() : last);
+        var last = frozenOffHeapBytes;
+        return new KeyMemory(heapBytes, last < 0 ? pool.slabBytes() : last);
     }
 
     public @Nullable KeyHistory get(Bytes key) {
@@ -107,22 +107,22 @@ public final class KeyIndex {
             leaf.history(position, history);
             return;
         }
-        var place = -position - 1;
+        var insertAt = -position - 1;
         var name =
-                names.keep(
-                        key, before == null || key.length < Names.LONG ? null : before.nameOf(key));
+                pool.store(
+                        key, predecessor == null || key.length < KeyPool.LONG_KEY_BYTES ? null : predecessor.nameOf(key));
         count(1, heapBytes(name, history));
-        var larger = leaf.with(place, name, history);
-        if (larger.size() <= FULL) {
+        var larger = leaf.with(insertAt, name, history);
+        if (larger.size() <= NODE_CAPACITY) {
             replace(depth, larger);
         } else {
             // Keys that come in ascending order fill their leaves.
-            split(depth, larger, place == leaf.size() ? place : larger.size() / 2);
+            split(depth, larger, insertAt == leaf.size() ? insertAt : larger.size() / 2);
         }
     }
 
     private static int heapBytes(Object name, KeyHistory history) {
-        return ENTRY_BYTES + Names.heapBytes(name) + history.heapBytes();
+        return ENTRY_BYTES + KeyPool.heapBytes(name) + history.heapBytes();
     }
 
     /** Written by the apply thread alone. */
@@ -145,7 +145,7 @@ public final class KeyIndex {
         }
         var name = path[depth].name(position);
         count(-1, -heapBytes(name, path[depth].history(position)));
-        names.forget(name);
+        pool.release(name);
         var smaller = path[depth].without(position);
         while (smaller.size() == 0 && depth > 0) {
             depth--;
@@ -157,41 +157,41 @@ public final class KeyIndex {
     /**
  * Whether off-heap keys are fragmented enough to be worth repacking.
  */
-    public boolean isLoose() {
-        return names.isLoose();
+    public boolean isFragmented() {
+        return pool.isFragmented();
     }
 
     /**
  * Moves the key at the cursor if its slab is sparse. Apply thread.
  */
-    public void tidy(Walk walk) {
-        var moved = names.moved(walk.name());
+    public void repack(Cursor cursor) {
+        var moved = pool.moved(cursor.name());
         if (moved != null) {
             var depth = descend(moved.bytes());
             var position = path[depth].find(moved.bytes());
             replace(depth, path[depth].renamed(position, moved));
-            names.forget(walk.name());
+            pool.release(cursor.name());
         }
     }
 
     /**
  * A cursor over the keys of a range, ascending.
  */
-    public Walk in(KeyRange range) {
+    public Cursor in(KeyRange range) {
         var from = range.key().raw();
         if (range.isOpen()) {
-            return new Walk(from, null);
+            return new Cursor(from, null);
         }
         var to = range.isSingle() ? Arrays.copyOf(from, from.length + 1) : range.end().raw();
-        return new Walk(from, to);
+        return new Cursor(from, to);
     }
 
     /**
  * A cursor over the keys after the given one, ascending; over all keys for null.
  */
-    public Walk behind(byte @Nullable [] key) {
+    public Cursor after(byte @Nullable [] key) {
         var from = key == null ? new byte[0] : Arrays.copyOf(key, key.length + 1);
-        return new Walk(from, null);
+        return new Cursor(from, null);
     }
 
     /**
@@ -226,7 +226,7 @@ public final class KeyIndex {
             return;
         }
         var parent = path[depth - 1].split(steps[depth - 1], left, between, right);
-        if (parent.size() <= FULL) {
+        if (parent.size() <= NODE_CAPACITY) {
             replace(depth - 1, parent);
         } else {
             var last = steps[depth - 1] == path[depth - 1].size() - 1;
@@ -237,15 +237,15 @@ public final class KeyIndex {
     /**
  * A cursor over the index. Call {@link #next} first. Not thread-safe.
  */
-    public final class Walk {
+    public final class Cursor {
         private final byte @Nullable [] end;
         private KeyNode leaf = root;
         private byte @Nullable [] leafEnd;
         private int position;
 
-        private Walk(byte[] from, byte @Nullable [] end) {
+        private Cursor(byte[] from, byte @Nullable [] end) {
             this.end = end;
-            enter(from);
+            seek(from);
             position--;
         }
 
@@ -256,16 +256,16 @@ public final class KeyIndex {
                 if (leafEnd == null) {
                     return false;
                 }
-                enter(leafEnd);
+                seek(leafEnd);
             }
-            return end == null || Names.compare(name(), end) < 0;
+            return end == null || KeyPool.compare(name(), end) < 0;
         }
 
         /**
  * Read-only: the index's own array, or a copy of a long key.
  */
         public byte[] key() {
-            return Names.bytes(name());
+            return KeyPool.bytes(name());
         }
 
         private Object name() {
@@ -279,7 +279,7 @@ public final class KeyIndex {
         /**
  * Seeks to the first key at or after the given one in its leaf, and records where the next leaf starts. A leaf may start with earlier keys, since it takes over an empty neighbour's range.
  */
-        private void enter(byte[] key) {
+        private void seek(byte[] key) {
             var node = root;
             leafEnd = null;
             while (!node.isLeaf()) {

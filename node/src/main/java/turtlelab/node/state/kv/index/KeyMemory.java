@@ -3,13 +3,13 @@ package turtlelab.node.state.kv.index;
 /**
  * The memory use of the key index, including deleted keys that are not yet compacted.
  * @param heapBytes estimated heap use
- * @param outsideBytes off-heap slabs for long keys
+ * @param offHeapBytes off-heap slabs for long keys
  */
-public record KeyMemory(long heapBytes, long outsideBytes) {
+public record KeyMemory(long heapBytes, long offHeapBytes) {
     /**
  * Whether either amount exceeds its limit.
  */
-    public boolean exceeds(KeyMemory most) {
-        return heapBytes > most.heapBytes || outsideBytes > most.outsideBytes;
+    public boolean exceeds(KeyMemory limit) {
+        return heapBytes > limit.heapBytes || offHeapBytes > limit.offHeapBytes;
     }
 }

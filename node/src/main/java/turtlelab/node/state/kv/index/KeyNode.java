@@ -5,7 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.util.Arrays;
 
 /**
- * A node of the {@link KeyIndex}. A leaf holds keys (see {@link Names}) and their histories. An inner node holds children and a separator between each pair: all keys of the left child sort before it, and none of the right. Keys never change; the single writer replaces histories and children one by one, visible to readers at once.
+ * A node of the {@link KeyIndex}. A leaf holds keys (see {@link KeyPool}) and their histories. An inner node holds children and a separator between each pair: all keys of the left child sort before it, and none of the right. Keys never change; the single writer replaces histories and children one by one, visible to readers at once.
  */
 final class KeyNode {
     private static final VarHandle SLOT = MethodHandles.arrayElementVarHandle(Object[].class);
@@ -56,7 +56,7 @@ final class KeyNode {
         var high = names.length - 1;
         while (low <= high) {
             var middle = (low + high) >>> 1;
-            var order = Names.compare(names[middle], key);
+            var order = KeyPool.compare(names[middle], key);
             if (order == 0) {
                 return middle;
             }
@@ -130,7 +130,7 @@ final class KeyNode {
  * The separator between {@code part(0, at)} and the rest.
  */
     byte[] separatorAt(int at) {
-        return isLeaf() ? Names.separator(names[at - 1], names[at]) : separator(at - 1);
+        return isLeaf() ? KeyPool.separator(names[at - 1], names[at]) : separator(at - 1);
     }
 
     private static Object[] inserted(Object[] array, int position, Object element) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.V2Store;
-import turtlelab.node.state.v2.auth.V2AuthAnswer.Why;
+import turtlelab.node.state.v2.auth.V2AuthResult.Reason;
 
 /**
  * A store of v2 users and roles that enforces etcd's rules. Deterministic; apply thread only, except for {@link #view}. Changes are written through immediately.
@@ -17,7 +17,7 @@ public final class V2AuthStore {
     /**
  * The indexes that etcd uses to create its auth directories before the first change.
  */
-    private static final int PREPARATION = 4;
+    private static final int SETUP_INDEXES = 4;
 
     private static final Bytes ENABLED = Bytes.utf8("enabled");
     private static final Bytes PREPARED = Bytes.utf8("prepared");
@@ -42,29 +42,29 @@ public final class V2AuthStore {
                     } else if (key.equals(PREPARED)) {
                         prepared = true;
                     } else {
-                        switch (AccountCodec.decode(value)) {
-                            case AccountCodec.Account.User(var user) ->
+                        switch (V2AccountCodec.decode(value)) {
+                            case V2AccountCodec.Account.User(var user) ->
                                     users.put(user.name(), user);
-                            case AccountCodec.Account.Role(var role) ->
+                            case V2AccountCodec.Account.Role(var role) ->
                                     roles.put(role.name(), role);
                         }
                     }
                 });
-        this.view = moment();
+        this.view = snapshot();
     }
 
     /**
  * The outcome of a command.
  * @param steps how far etcd's index rises, since etcd keeps accounts in its v2 tree
  */
-    public record Applied(V2AuthAnswer answer, int steps) {}
+    public record Applied(V2AuthResult result, int steps) {}
 
     /**
  * Applies or rejects a change.
  */
     public Applied apply(V2AuthCommand command) {
         steps = 0;
-        var answer =
+        var result =
                 switch (command) {
                     case V2AuthCommand.CreateUser(var name, var hash, var given) ->
                             createUser(name, hash, given);
@@ -82,8 +82,8 @@ public final class V2AuthStore {
                     case V2AuthCommand.Enable() -> enable();
                     case V2AuthCommand.Disable() -> disable();
                 };
-        view = moment();
-        return new Applied(answer, steps);
+        view = snapshot();
+        return new Applied(result, steps);
     }
 
     /** Users and roles as they are now. */
@@ -91,170 +91,170 @@ public final class V2AuthStore {
         return view;
     }
 
-    private V2AuthAnswer createUser(
+    private V2AuthResult createUser(
             String name, @Nullable String hash, @Nullable List<String> given) {
         if (hash == null) {
-            return refused(Why.SENSELESS, "Cannot create user " + name + " with an empty password");
+            return refused(Reason.INVALID, "Cannot create user " + name + " with an empty password");
         }
         prepare();
         if (users.containsKey(name)) {
-            return refused(Why.CONFLICT, "User " + name + " already exists.");
+            return refused(Reason.CONFLICT, "User " + name + " already exists.");
         }
         var user = new V2User(name, hash, given);
         return put(name.equals(V2User.ROOT) ? user.withRoles(user.effectiveRoles()) : user, true);
     }
 
-    private V2AuthAnswer changeUser(
+    private V2AuthResult changeUser(
             String name, @Nullable String hash, List<String> grant, List<String> revoke) {
         var old = users.get(name);
         if (old == null) {
-            return refused(Why.MISSING, "User " + name + " does not exist.");
+            return refused(Reason.MISSING, "User " + name + " does not exist.");
         }
         var held = new TreeSet<>(V2Path.ORDER);
         held.addAll(old.effectiveRoles());
         for (var role : grant) {
             if (!held.add(role)) {
                 return refused(
-                        Why.CONFLICT, "Granting duplicate role " + role + " for user " + name);
+                        Reason.CONFLICT, "Granting duplicate role " + role + " for user " + name);
             }
         }
         for (var role : revoke) {
             if (!held.remove(role)) {
                 return refused(
-                        Why.CONFLICT, "Revoking ungranted role " + role + " for user " + name);
+                        Reason.CONFLICT, "Revoking ungranted role " + role + " for user " + name);
             }
         }
         var changed = new V2User(name, hash == null ? old.hash() : hash, List.copyOf(held));
         if (changed.equals(old)) {
             return refused(
-                    Why.SENSELESS,
+                    Reason.INVALID,
                     "User not updated. Use grant/revoke/password to update the user.");
         }
         prepare();
         return put(changed, false);
     }
 
-    private V2AuthAnswer put(V2User user, boolean created) {
+    private V2AuthResult put(V2User user, boolean created) {
         users.put(user.name(), user);
-        store.put(userKey(user.name()), AccountCodec.encode(user));
+        store.put(userKey(user.name()), V2AccountCodec.encode(user));
         steps++;
-        return new V2AuthAnswer.OfUser(user, created);
+        return new V2AuthResult.OfUser(user, created);
     }
 
-    private V2AuthAnswer deleteUser(String name) {
+    private V2AuthResult deleteUser(String name) {
         if (enabled && name.equals(V2User.ROOT)) {
-            return refused(Why.FORBIDDEN, "Cannot delete root user while auth is enabled.");
+            return refused(Reason.FORBIDDEN, "Cannot delete root user while auth is enabled.");
         }
         prepare();
         if (users.remove(name) == null) {
-            return refused(Why.MISSING, "User " + name + " does not exist");
+            return refused(Reason.MISSING, "User " + name + " does not exist");
         }
         store.remove(userKey(name));
         steps++;
-        return new V2AuthAnswer.Done();
+        return new V2AuthResult.Done();
     }
 
-    private V2AuthAnswer createRole(V2Role role) {
+    private V2AuthResult createRole(V2Role role) {
         if (role.name().equals(V2Role.ROOT)) {
-            return rootIsRoot();
+            return rootIsImmutable();
         }
         prepare();
         if (roles.containsKey(role.name())) {
-            return refused(Why.CONFLICT, "Role " + role.name() + " already exists.");
+            return refused(Reason.CONFLICT, "Role " + role.name() + " already exists.");
         }
         return put(role, true);
     }
 
-    private V2AuthAnswer changeRole(
+    private V2AuthResult changeRole(
             String name, @Nullable V2Permissions grant, @Nullable V2Permissions revoke) {
         if (name.equals(V2Role.ROOT)) {
-            return rootIsRoot();
+            return rootIsImmutable();
         }
         var old = roles.get(name);
         if (old == null) {
-            return refused(Why.MISSING, "Role " + name + " does not exist.");
+            return refused(Reason.MISSING, "Role " + name + " does not exist.");
         }
         var permissions = old.permissions();
         if (grant != null) {
-            var twice = permissions.twice(grant);
-            if (!twice.isEmpty()) {
-                return refused(Why.CONFLICT, "Granting duplicate " + twice);
+            var duplicate = permissions.duplicate(grant);
+            if (!duplicate.isEmpty()) {
+                return refused(Reason.CONFLICT, "Granting duplicate " + duplicate);
             }
             permissions = permissions.and(grant);
         }
         var changed = new V2Role(name, revoke == null ? permissions : permissions.without(revoke));
         if (changed.equals(old)) {
-            return refused(Why.SENSELESS, "Role not updated. Use grant/revoke to update the role.");
+            return refused(Reason.INVALID, "Role not updated. Use grant/revoke to update the role.");
         }
         prepare();
         return put(changed, false);
     }
 
-    private V2AuthAnswer put(V2Role role, boolean created) {
+    private V2AuthResult put(V2Role role, boolean created) {
         roles.put(role.name(), role);
-        store.put(roleKey(role.name()), AccountCodec.encode(role));
+        store.put(roleKey(role.name()), V2AccountCodec.encode(role));
         steps++;
-        return new V2AuthAnswer.OfRole(role, created);
+        return new V2AuthResult.OfRole(role, created);
     }
 
-    private V2AuthAnswer deleteRole(String name) {
+    private V2AuthResult deleteRole(String name) {
         if (name.equals(V2Role.ROOT)) {
-            return rootIsRoot();
+            return rootIsImmutable();
         }
         prepare();
         if (roles.remove(name) == null) {
-            return refused(Why.MISSING, "Role " + name + " doesn't exist.");
+            return refused(Reason.MISSING, "Role " + name + " doesn't exist.");
         }
         store.remove(roleKey(name));
         steps++;
-        return new V2AuthAnswer.Done();
+        return new V2AuthResult.Done();
     }
 
-    private V2AuthAnswer enable() {
+    private V2AuthResult enable() {
         if (enabled) {
-            return refused(Why.CONFLICT, "already enabled");
+            return refused(Reason.CONFLICT, "already enabled");
         }
         if (!users.containsKey(V2User.ROOT)) {
-            return refused(Why.CONFLICT, "No root user available, please create one");
+            return refused(Reason.CONFLICT, "No root user available, please create one");
         }
         if (!roles.containsKey(V2Role.GUEST)) {
-            var _ = put(V2Role.FIRST_GUEST, true);
+            var _ = put(V2Role.DEFAULT_GUEST, true);
         }
-        return turn(true);
+        return setEnabled(true);
     }
 
-    private V2AuthAnswer disable() {
-        return enabled ? turn(false) : refused(Why.CONFLICT, "already disabled");
+    private V2AuthResult disable() {
+        return enabled ? setEnabled(false) : refused(Reason.CONFLICT, "already disabled");
     }
 
-    private V2AuthAnswer turn(boolean on) {
+    private V2AuthResult setEnabled(boolean on) {
         enabled = on;
         store.put(ENABLED, on ? Bytes.utf8("true") : Bytes.EMPTY);
         steps++;
-        return new V2AuthAnswer.Done();
+        return new V2AuthResult.Done();
     }
 
     private void prepare() {
         if (!prepared) {
             prepared = true;
             store.put(PREPARED, Bytes.EMPTY);
-            steps += PREPARATION;
+            steps += SETUP_INDEXES;
         }
     }
 
-    private V2AuthView moment() {
+    private V2AuthView snapshot() {
         return new V2AuthView(
                 enabled,
                 Collections.unmodifiableSortedMap(new TreeMap<>(users)),
                 Collections.unmodifiableSortedMap(new TreeMap<>(roles)));
     }
 
-    private static V2AuthAnswer rootIsRoot() {
-        return refused(Why.FORBIDDEN, "Cannot modify role root: is root role.");
+    private static V2AuthResult rootIsImmutable() {
+        return refused(Reason.FORBIDDEN, "Cannot modify role root: is root role.");
     }
 
-    private static V2AuthAnswer refused(Why why, String text) {
-        return new V2AuthAnswer.Refused(why, "auth: " + text);
+    private static V2AuthResult refused(Reason reason, String text) {
+        return new V2AuthResult.Refused(reason, "auth: " + text);
     }
 
     private static Bytes userKey(String name) {

@@ -17,7 +17,7 @@ public record V2AuthView(
 
     public Optional<V2Role> role(String name) {
         return name.equals(V2Role.ROOT)
-                ? Optional.of(V2Role.OF_ROOT)
+                ? Optional.of(V2Role.ROOT_ROLE)
                 : Optional.ofNullable(roles.get(name));
     }
 }

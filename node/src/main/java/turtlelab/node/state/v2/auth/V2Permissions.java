@@ -25,12 +25,12 @@ public record V2Permissions(@Nullable List<String> read, @Nullable List<String> 
     /**
  * The first duplicate permission in {@code granted}, in etcd's wording; or empty.
  */
-    String twice(V2Permissions granted) {
-        var reading = twice(read, granted.read);
+    String duplicate(V2Permissions granted) {
+        var reading = duplicate(read, granted.read);
         if (!reading.isEmpty()) {
             return "read permission " + reading;
         }
-        var writing = twice(write, granted.write);
+        var writing = duplicate(write, granted.write);
         return writing.isEmpty() ? "" : "write permission " + writing;
     }
 
@@ -44,7 +44,7 @@ public record V2Permissions(@Nullable List<String> read, @Nullable List<String> 
                 changed(read, null, revoked.read), changed(write, null, revoked.write));
     }
 
-    private static String twice(@Nullable List<String> held, @Nullable List<String> granted) {
+    private static String duplicate(@Nullable List<String> held, @Nullable List<String> granted) {
         var seen = new TreeSet<>(orEmpty(held));
         return orEmpty(granted).stream().filter(each -> !seen.add(each)).findFirst().orElse("");
     }

@@ -21,8 +21,8 @@ public record V2Role(
  */
     public static final String GUEST = "guest";
 
-    static final V2Role OF_ROOT = new V2Role(ROOT, V2Permissions.ALL);
-    static final V2Role FIRST_GUEST = new V2Role(GUEST, V2Permissions.ALL);
+    static final V2Role ROOT_ROLE = new V2Role(ROOT, V2Permissions.ALL);
+    static final V2Role DEFAULT_GUEST = new V2Role(GUEST, V2Permissions.ALL);
 
     /**
  * A role created without grant or revoke lists.
@@ -32,13 +32,13 @@ public record V2Role(
     }
 
     /** Whether a key is covered. */
-    public boolean mayReach(String key, boolean write) {
+    public boolean hasAccess(String key, boolean write) {
         return name.equals(ROOT)
                 || patterns(write).stream().anyMatch(pattern -> covers(pattern, key));
     }
 
     /** Whether a key is covered with all below it. */
-    public boolean mayReachBelow(String key, boolean write) {
+    public boolean hasRecursiveAccess(String key, boolean write) {
         return name.equals(ROOT)
                 || patterns(write).stream()
                         .anyMatch(pattern -> pattern.endsWith("*") && covers(pattern, key));

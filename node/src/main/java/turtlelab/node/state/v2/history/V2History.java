@@ -4,26 +4,26 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.v2.V2Code;
-import turtlelab.node.state.v2.V2Interest;
-import turtlelab.node.state.v2.V2Next;
+import turtlelab.node.state.v2.V2WatchFilter;
+import turtlelab.node.state.v2.V2WatchResult;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Result.Node;
 import turtlelab.node.state.v2.V2Store;
 
 /**
- * A ring buffer of the newest v2 changes, one slot per index, at most a thousand as in etcd. It is equal on all members and saved with the tree, so a member serves past events after a restart or snapshot too. <p>The apply thread writes; any thread reads through a {@link Moment}. Slots are immutable and hold their index, so a reader detects an overwritten one.
+ * A ring buffer of the newest v2 changes, one slot per index, at most a thousand as in etcd. It is equal on all members and saved with the tree, so a member serves past events after a restart or snapshot too. <p>The apply thread writes; any thread reads through a {@link View}. Slots are immutable and hold their index, so a reader detects an overwritten one.
  */
 public final class V2History {
     /** etcd's bound. */
-    public static final int MOST_EVENTS = 1000;
+    public static final int MAX_EVENTS = 1000;
 
     /**
  * turtled's own limit on the total characters of all values.
  */
-    public static final long MOST_CHARACTERS = 16 << 20;
+    public static final long MAX_CHARACTERS = 16 << 20;
 
-    private final @Nullable Slot[] ring = new @Nullable Slot[MOST_EVENTS];
+    private final @Nullable Slot[] ring = new @Nullable Slot[MAX_EVENTS];
     private long oldest = 1;
     private long newest;
     private long characters;
@@ -54,7 +54,7 @@ public final class V2History {
                 (key, value) -> {
                     long at = key.asByteBuffer().getLong();
                     history.oldest = Math.min(history.oldest, at);
-                    history.put(new Slot(at, value.isEmpty() ? null : EventCodec.decode(value)));
+                    history.put(new Slot(at, value.isEmpty() ? null : V2EventCodec.decode(value)));
                 });
         history.savedOldest = history.oldest;
         history.savedNewest = index;
@@ -74,8 +74,8 @@ public final class V2History {
     }
 
     /** What it holds now, for readers on any thread. */
-    public Moment moment() {
-        return new Moment(this, oldest, newest);
+    public View view() {
+        return new View(this, oldest, newest);
     }
 
     /** Writes what is new since the last call, and drops what is no longer held. */
@@ -86,7 +86,7 @@ public final class V2History {
         for (long at = Math.max(oldest, savedNewest + 1); at <= newest; at++) {
             var slot = slot(at);
             var event = slot == null ? null : slot.event;
-            store.put(key(at), event == null ? Bytes.EMPTY : EventCodec.encode(event));
+            store.put(key(at), event == null ? Bytes.EMPTY : V2EventCodec.encode(event));
         }
         savedOldest = oldest;
         savedNewest = newest;
@@ -94,7 +94,7 @@ public final class V2History {
 
     private void append(Slot slot) {
         newest = slot.index;
-        while (newest - oldest >= MOST_EVENTS || characters + slot.characters() > MOST_CHARACTERS) {
+        while (newest - oldest >= MAX_EVENTS || characters + slot.characters() > MAX_CHARACTERS) {
             if (oldest == newest) {
                 break; // One event is always kept.
             }
@@ -105,13 +105,13 @@ public final class V2History {
     }
 
     private void put(Slot slot) {
-        ring[Math.floorMod(slot.index, MOST_EVENTS)] = slot;
+        ring[Math.floorMod(slot.index, MAX_EVENTS)] = slot;
         characters += slot.characters();
     }
 
     /** Null when it was never written or has been written over. */
     private @Nullable Slot slot(long index) {
-        var slot = ring[Math.floorMod(index, MOST_EVENTS)];
+        var slot = ring[Math.floorMod(index, MAX_EVENTS)];
         return slot != null && slot.index == index ? slot : null;
     }
 
@@ -122,9 +122,9 @@ public final class V2History {
     /**
  * A view of the history up to a fixed index. Its oldest events may be gone by the time it is read.
  */
-    public record Moment(V2History history, long oldest, long newest) {
+    public record View(V2History history, long oldest, long newest) {
         /** See {@link turtlelab.node.state.v2.V2View#next}. */
-        public V2Next next(V2Interest interest, long from) {
+        public V2WatchResult next(V2WatchFilter filter, long from) {
             if (from < oldest) {
                 return cleared(oldest, from);
             }
@@ -133,16 +133,16 @@ public final class V2History {
                 if (slot == null) {
                     return cleared(at + 1, from);
                 }
-                if (slot.event != null && interest.test(slot.event)) {
-                    return new V2Next.Found(slot.event);
+                if (slot.event != null && filter.test(slot.event)) {
+                    return new V2WatchResult.Found(slot.event);
                 }
             }
-            return new V2Next.UpToDate(newest);
+            return new V2WatchResult.UpToDate(newest);
         }
 
-        private V2Next cleared(long first, long asked) {
-            var cause = "the requested history has been cleared [" + first + "/" + asked + "]";
-            return new V2Next.Cleared(new V2Result.Error(V2Code.EVENT_CLEARED, cause, newest));
+        private V2WatchResult cleared(long first, long requested) {
+            var cause = "the requested history has been cleared [" + first + "/" + requested + "]";
+            return new V2WatchResult.Cleared(new V2Result.Error(V2Code.EVENT_CLEARED, cause, newest));
         }
     }
 }

@@ -16,8 +16,8 @@ sealed interface V2Node {
 
     record File(String value, Stamps stamps) implements V2Node {}
 
-    record Directory(Children children, Stamps stamps) implements V2Node {
-        Directory with(Children others) {
+    record Directory(V2Children children, Stamps stamps) implements V2Node {
+        Directory with(V2Children others) {
             return new Directory(others, stamps);
         }
     }

@@ -30,7 +30,7 @@ final class V2NodeCodec {
         byte kind = buffer.get();
         var stamps = new Stamps(buffer.getLong(), buffer.getLong(), buffer.getLong());
         return switch (kind) {
-            case DIRECTORY -> new Directory(Children.EMPTY, stamps);
+            case DIRECTORY -> new Directory(V2Children.EMPTY, stamps);
             case FILE -> {
                 var value = new byte[buffer.remaining()];
                 buffer.get(value);

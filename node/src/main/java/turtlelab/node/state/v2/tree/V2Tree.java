@@ -17,9 +17,9 @@ import turtlelab.node.state.v2.V2Result.Event;
 import turtlelab.node.state.v2.V2Store;
 import turtlelab.node.state.v2.V2View;
 import turtlelab.node.state.v2.history.V2History;
-import turtlelab.node.state.v2.tree.Spot.Blocked;
-import turtlelab.node.state.v2.tree.Spot.Free;
-import turtlelab.node.state.v2.tree.Spot.Taken;
+import turtlelab.node.state.v2.tree.V2Lookup.Blocked;
+import turtlelab.node.state.v2.tree.V2Lookup.Missing;
+import turtlelab.node.state.v2.tree.V2Lookup.Found;
 import turtlelab.node.state.v2.tree.V2Node.Directory;
 import turtlelab.node.state.v2.tree.V2Node.File;
 import turtlelab.node.state.v2.tree.V2Node.Stamps;
@@ -37,9 +37,9 @@ public final class V2Tree {
     private static final Bytes INDEX = Bytes.utf8("index");
 
     private final V2Counts counts = new V2Counts();
-    private final Expirations expirations = new Expirations();
-    private final Changes changes = new Changes();
-    private Directory root = new Directory(Children.EMPTY, Stamps.NONE);
+    private final V2ExpiryQueue expiryQueue = new V2ExpiryQueue();
+    private final DirtyPaths dirtyPaths = new DirtyPaths();
+    private Directory root = new Directory(V2Children.EMPTY, Stamps.NONE);
     private V2History history = new V2History();
     private long index;
 
@@ -58,7 +58,7 @@ public final class V2Tree {
                         tree.place(key.utf8(), null, V2NodeCodec.decode(value));
                     }
                 });
-        tree.changes.take();
+        tree.dirtyPaths.drain();
         tree.history = V2History.load(events, tree.index);
         return tree;
     }
@@ -100,7 +100,7 @@ public final class V2Tree {
      */
     public void raiseIndex() {
         index++;
-        changes.raised();
+        dirtyPaths.indexAdvanced();
         history.skip();
     }
 
@@ -108,17 +108,17 @@ public final class V2Tree {
  * The current tree, for readers on any thread.
  */
     public V2View view() {
-        return new V2Moment(root, index, expirations.nextMillis(), counts.copy(), history.moment());
+        return new V2TreeView(root, index, expiryQueue.nextMillis(), counts.copy(), history.view());
     }
 
     /**
  * Writes the changes since the last call. Call before every commit.
  */
     public void save(V2Store nodes, V2Store events) {
-        if (changes.any()) {
-            for (var path : changes.take()) {
+        if (dirtyPaths.any()) {
+            for (var path : dirtyPaths.drain()) {
                 var key = Bytes.utf8(path);
-                if (Spot.find(root, path) instanceof Taken(var node)) {
+                if (V2Lookup.find(root, path) instanceof Found(var node)) {
                     nodes.put(key, V2NodeCodec.encode(node));
                 } else {
                     nodes.remove(key);
@@ -130,17 +130,17 @@ public final class V2Tree {
     }
 
     private V2Result set(String path, Content content) {
-        var spot = Spot.find(root, path);
-        if (spot instanceof Blocked(var file)) {
+        var lookup = V2Lookup.find(root, path);
+        if (lookup instanceof Blocked(var file)) {
             return error(V2Code.NOT_A_DIRECTORY, file);
         }
-        if (spot instanceof Free(var missing) && content.refresh()) {
+        if (lookup instanceof Missing(var missing) && content.refresh()) {
             return error(V2Code.KEY_NOT_FOUND, missing);
         }
         if (path.equals(V2Path.ROOT)) {
             return error(V2Code.ROOT_READ_ONLY, path);
         }
-        var before = spot instanceof Taken(var node) ? node : null;
+        var before = lookup instanceof Found(var node) ? node : null;
         if (before instanceof Directory) {
             return error(V2Code.NOT_A_FILE, path);
         }
@@ -151,10 +151,10 @@ public final class V2Tree {
         if (path.equals(V2Path.ROOT)) {
             return error(V2Code.ROOT_READ_ONLY, path);
         }
-        return switch (Spot.find(root, path)) {
-            case Taken _ -> error(V2Code.KEY_EXISTS, path);
+        return switch (V2Lookup.find(root, path)) {
+            case Found _ -> error(V2Code.KEY_EXISTS, path);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
-            case Free _ -> make(V2Action.CREATE, path, content, null);
+            case Missing _ -> make(V2Action.CREATE, path, content, null);
         };
     }
 
@@ -163,7 +163,7 @@ public final class V2Tree {
         var stamps = Stamps.createdAt(index, content.expiresAtMillis());
         V2Node made =
                 content.dir()
-                        ? new Directory(Children.EMPTY, stamps)
+                        ? new Directory(V2Children.EMPTY, stamps)
                         : new File(valueOf(content, before), stamps);
         place(path, before, made);
         return event(action, path, made, before, content.refresh());
@@ -173,11 +173,11 @@ public final class V2Tree {
         if (path.equals(V2Path.ROOT)) {
             return error(V2Code.ROOT_READ_ONLY, path);
         }
-        return switch (Spot.find(root, path)) {
-            case Free(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
+        return switch (V2Lookup.find(root, path)) {
+            case Missing(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
-            case Taken(File file) -> rewrite(V2Action.UPDATE, path, file, content);
-            case Taken(Directory directory) -> updateDirectory(path, directory, content);
+            case Found(File file) -> rewrite(V2Action.UPDATE, path, file, content);
+            case Found(Directory directory) -> updateDirectory(path, directory, content);
         };
     }
 
@@ -192,8 +192,8 @@ public final class V2Tree {
         var old = directory.stamps();
         var kept = new Stamps(old.modifiedIndex(), old.createdIndex(), content.expiresAtMillis());
         place(path, directory, new Directory(directory.children(), kept));
-        var told = new Stamps(index, old.createdIndex(), content.expiresAtMillis());
-        var shown = new Directory(Children.EMPTY, told);
+        var reported = new Stamps(index, old.createdIndex(), content.expiresAtMillis());
+        var shown = new Directory(V2Children.EMPTY, reported);
         return event(V2Action.UPDATE, path, shown, directory, content.refresh());
     }
 
@@ -201,11 +201,11 @@ public final class V2Tree {
         if (path.equals(V2Path.ROOT)) {
             return error(V2Code.ROOT_READ_ONLY, path);
         }
-        return switch (Spot.find(root, path)) {
-            case Free(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
+        return switch (V2Lookup.find(root, path)) {
+            case Missing(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
-            case Taken(Directory _) -> error(V2Code.NOT_A_FILE, path);
-            case Taken(File file) -> {
+            case Found(Directory _) -> error(V2Code.NOT_A_FILE, path);
+            case Found(File file) -> {
                 var mismatch = mismatch(condition, file);
                 yield mismatch.isEmpty()
                         ? rewrite(V2Action.COMPARE_AND_SWAP, path, file, content)
@@ -227,23 +227,23 @@ public final class V2Tree {
         if (path.equals(V2Path.ROOT)) {
             return error(V2Code.ROOT_READ_ONLY, path);
         }
-        return switch (Spot.find(root, path)) {
-            case Free(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
+        return switch (V2Lookup.find(root, path)) {
+            case Missing(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
-            case Taken(Directory _) when !dir && !recursive -> error(V2Code.NOT_A_FILE, path);
-            case Taken(Directory(var children, _)) when !recursive && !children.isEmpty() ->
+            case Found(Directory _) when !dir && !recursive -> error(V2Code.NOT_A_FILE, path);
+            case Found(Directory(var children, _)) when !recursive && !children.isEmpty() ->
                     error(V2Code.DIRECTORY_NOT_EMPTY, path);
-            case Taken(var node) -> remove(V2Action.DELETE, path, node);
+            case Found(var node) -> remove(V2Action.DELETE, path, node);
         };
     }
 
     private V2Result compareAndDelete(String path, Condition condition) {
-        return switch (Spot.find(root, path)) {
-            case Free(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
+        return switch (V2Lookup.find(root, path)) {
+            case Missing(var missing) -> error(V2Code.KEY_NOT_FOUND, missing);
             case Blocked(var file) -> error(V2Code.NOT_A_DIRECTORY, file);
-            case Taken(Directory _) ->
+            case Found(Directory _) ->
                     error(V2Code.NOT_A_FILE, path.equals(V2Path.ROOT) ? "" : path);
-            case Taken(File file) -> {
+            case Found(File file) -> {
                 var mismatch = mismatch(condition, file);
                 yield mismatch.isEmpty()
                         ? remove(V2Action.COMPARE_AND_DELETE, path, file)
@@ -254,9 +254,9 @@ public final class V2Tree {
 
     private V2Result expire(long untilMillis) {
         var events = new ArrayList<Event>();
-        while (events.size() < V2Command.Expire.MOST && expirations.nextMillis() <= untilMillis) {
-            var path = expirations.nextPath();
-            if (!(Spot.find(root, path) instanceof Taken(var node))) {
+        while (events.size() < V2Command.Expire.MAX_KEYS && expiryQueue.nextMillis() <= untilMillis) {
+            var path = expiryQueue.nextPath();
+            if (!(V2Lookup.find(root, path) instanceof Found(var node))) {
                 throw new IllegalStateException("an expiration without a node: " + path);
             }
             events.add(remove(V2Action.EXPIRE, path, node));
@@ -266,9 +266,9 @@ public final class V2Tree {
 
     private Event remove(V2Action action, String path, V2Node before) {
         index++;
-        forget(path, before);
-        root = Placing.without(root, path);
-        var previous = V2Moment.describe(path, before);
+        untrack(path, before);
+        root = V2TreeEditor.without(root, path);
+        var previous = V2TreeView.describe(path, before);
         var stamps = before.stamps();
         var gone =
                 new V2Result.Node(
@@ -279,13 +279,13 @@ public final class V2Tree {
     /**
  * Removes a subtree from the expiry queue and marks its paths as dirty.
  */
-    private void forget(String path, V2Node node) {
+    private void untrack(String path, V2Node node) {
         var pending = new ArrayDeque<Branch>();
         pending.push(new Branch(path, node));
         while (!pending.isEmpty()) {
             var branch = pending.pop();
-            expirations.remove(branch.path, branch.node);
-            changes.changed(branch.path);
+            expiryQueue.remove(branch.path, branch.node);
+            dirtyPaths.changed(branch.path);
             if (branch.node instanceof Directory(var children, _)) {
                 for (var child : children) {
                     var below = V2Path.child(branch.path, child.name());
@@ -297,16 +297,16 @@ public final class V2Tree {
 
     private void place(String path, @Nullable V2Node before, V2Node after) {
         if (before != null) {
-            expirations.remove(path, before);
+            expiryQueue.remove(path, before);
         }
-        expirations.add(path, after);
-        root = Placing.with(root, path, after, index, changes);
+        expiryQueue.add(path, after);
+        root = V2TreeEditor.with(root, path, after, index, dirtyPaths);
     }
 
     private Event event(
             V2Action action, String path, V2Node node, @Nullable V2Node before, boolean refresh) {
-        var previous = before == null ? null : V2Moment.describe(path, before);
-        return new Event(action, V2Moment.describe(path, node), previous, refresh, index);
+        var previous = before == null ? null : V2TreeView.describe(path, before);
+        return new Event(action, V2TreeView.describe(path, node), previous, refresh, index);
     }
 
     private Error error(V2Code code, String cause) {

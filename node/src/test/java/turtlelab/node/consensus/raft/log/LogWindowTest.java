@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import turtlelab.node.consensus.Entry;
+import turtlelab.node.consensus.RaftEntry;
 import turtlelab.node.consensus.LogPosition;
 
 final class LogWindowTest {
@@ -19,33 +19,33 @@ final class LogWindowTest {
 
     @Test
     void theOriginIsInEveryLog() {
-        assertThat(Logs.of().matches(LogPosition.ORIGIN)).isTrue();
-        assertThat(Logs.of(1, 1).matches(LogPosition.ORIGIN)).isTrue();
+        assertThat(LogFixtures.of().matches(LogPosition.ORIGIN)).isTrue();
+        assertThat(LogFixtures.of(1, 1).matches(LogPosition.ORIGIN)).isTrue();
     }
 
     @Test
     void onlyTheNextEntryCanBeAppended() {
-        var log = Logs.of(1, 1);
-        assertThatThrownBy(() -> log.append(Logs.entry(4, 1)))
+        var log = LogFixtures.of(1, 1);
+        assertThatThrownBy(() -> log.append(LogFixtures.entry(4, 1)))
                 .isInstanceOf(IllegalArgumentException.class);
-        assertThatThrownBy(() -> log.append(Logs.entry(2, 1)))
+        assertThatThrownBy(() -> log.append(LogFixtures.entry(2, 1)))
                 .isInstanceOf(IllegalArgumentException.class);
     }
 
     @Test
-    void cuttingTakesTheEntryAndAllBehindIt() {
-        var log = Logs.of(1, 1, 2, 2);
-        log.cutFrom(3);
+    void truncatingDropsTheEntryAndAllLaterOnes() {
+        var log = LogFixtures.of(1, 1, 2, 2);
+        log.truncateFrom(3);
         assertThat(log.last()).isEqualTo(new LogPosition(2, 1));
         assertThat(log.holds(3)).isFalse();
-        log.append(Logs.entry(3, 5));
+        log.append(LogFixtures.entry(3, 5));
         assertThat(log.term(3)).isEqualTo(5);
     }
 
     @Test
-    void forgettingMovesTheStart() {
-        var log = Logs.of(1, 1, 2, 3);
-        log.forget(3);
+    void truncatingThePrefixMovesTheStart() {
+        var log = LogFixtures.of(1, 1, 2, 3);
+        log.truncatePrefix(3);
         assertThat(log.start()).isEqualTo(new LogPosition(3, 2));
         assertThat(log.term(3)).isEqualTo(2);
         assertThat(log.holds(3)).isFalse();
@@ -54,11 +54,11 @@ final class LogWindowTest {
 
     @Test
     void bytesAreThoseOfTheEntriesHeld() {
-        var log = Logs.of(1, 1, 1);
-        long each = Logs.entry(1, 1).size();
+        var log = LogFixtures.of(1, 1, 1);
+        long each = LogFixtures.entry(1, 1).size();
         assertThat(log.bytes()).isEqualTo(3 * each);
-        log.forget(1);
-        log.cutFrom(3);
+        log.truncatePrefix(1);
+        log.truncateFrom(3);
         assertThat(log.bytes()).isEqualTo(each);
         log.restart(new LogPosition(9, 9));
         assertThat(log.bytes()).isZero();
@@ -66,10 +66,10 @@ final class LogWindowTest {
 
     @Test
     void aSliceIsBoundedButNeverEmptyWhenThereIsSomething() {
-        var log = Logs.of(1, 1, 1, 1);
-        int each = Logs.entry(1, 1).size();
-        assertThat(log.slice(1, 4, 2L * each)).extracting(Entry::index).containsExactly(1L, 2L);
-        assertThat(log.slice(2, 4, 0)).extracting(Entry::index).containsExactly(2L);
+        var log = LogFixtures.of(1, 1, 1, 1);
+        int each = LogFixtures.entry(1, 1).size();
+        assertThat(log.slice(1, 4, 2L * each)).extracting(RaftEntry::index).containsExactly(1L, 2L);
+        assertThat(log.slice(2, 4, 0)).extracting(RaftEntry::index).containsExactly(2L);
         assertThat(log.slice(5, 4, 1000)).isEmpty();
     }
 
@@ -77,9 +77,9 @@ final class LogWindowTest {
     void theRingGrowsAndWrapsWithoutLosingAnything() {
         var log = new LogWindow(LogPosition.ORIGIN);
         for (long index = 1; index <= 5_000; index++) {
-            log.append(Logs.entry(index, index));
+            log.append(LogFixtures.entry(index, index));
             if (index % 3 == 0) {
-                log.forget(log.start().index() + 1);
+                log.truncatePrefix(log.start().index() + 1);
             }
         }
         for (long index = log.start().index(); index <= 5_000; index++) {
@@ -89,11 +89,11 @@ final class LogWindowTest {
 
     @Test
     void theLastPositionUpToATermSkipsWhatCannotMatch() {
-        var log = Logs.of(1, 1, 3, 3, 5);
+        var log = LogFixtures.of(1, 1, 3, 3, 5);
         assertThat(log.lastUpTo(5, 4)).isEqualTo(new LogPosition(4, 3));
         assertThat(log.lastUpTo(4, 2)).isEqualTo(new LogPosition(2, 1));
         assertThat(log.lastUpTo(9, 9)).isEqualTo(new LogPosition(5, 5));
-        log.forget(2);
+        log.truncatePrefix(2);
         assertThat(log.lastUpTo(4, 0)).isEqualTo(log.start());
     }
 }

@@ -14,12 +14,12 @@ final class ProgressTest {
         assertThat(progress.maySend()).isTrue();
         progress.sent(8, 30, 5);
         assertThat(progress.maySend()).isFalse();
-        progress.beat();
+        progress.onHeartbeatInterval();
         assertThat(progress.maySend()).isTrue();
     }
 
     @Test
-    void anAnswerThatMatchesStartsThePipeline() {
+    void anAcceptedProbeStartsThePipeline() {
         progress.sent(8, 30, 5);
         progress.accepted(8, 0);
         assertThat(progress.state()).isEqualTo(State.REPLICATE);
@@ -48,7 +48,7 @@ final class ProgressTest {
     void aRefusalInThePipelineFallsBackToProbing() {
         progress.accepted(5, 0);
         progress.sent(6, 10, 5);
-        assertThat(progress.refused(6, 4)).isTrue();
+        assertThat(progress.rejected(6, 4)).isTrue();
         assertThat(progress.state()).isEqualTo(State.PROBE);
         assertThat(progress.next()).isEqualTo(6);
     }
@@ -57,20 +57,20 @@ final class ProgressTest {
     void anOldRefusalChangesNothing() {
         progress.accepted(5, 0);
         progress.sent(9, 10, 5);
-        assertThat(progress.refused(4, 1)).isFalse();
+        assertThat(progress.rejected(4, 1)).isFalse();
         assertThat(progress.state()).isEqualTo(State.REPLICATE);
         progress.probe(7);
-        assertThat(progress.refused(3, 1)).isFalse();
+        assertThat(progress.rejected(3, 1)).isFalse();
         assertThat(progress.next()).isEqualTo(7);
     }
 
     @Test
-    void aRefusedProbeGoesBackToWhereTheLogsMayMeetButNeverBehindTheMatch() {
-        assertThat(progress.refused(5, 2)).isTrue();
+    void aRejectedProbeGoesBackToTheHintButNeverBelowTheMatch() {
+        assertThat(progress.rejected(5, 2)).isTrue();
         assertThat(progress.next()).isEqualTo(3);
         progress.accepted(2, 0);
         progress.probe(6);
-        progress.refused(5, 0);
+        progress.rejected(5, 0);
         assertThat(progress.next()).isEqualTo(3);
     }
 
@@ -78,7 +78,7 @@ final class ProgressTest {
     void nothingIsSentWhileASnapshotIsUnderWay() {
         progress.awaitSnapshot();
         assertThat(progress.maySend()).isFalse();
-        progress.beat();
+        progress.onHeartbeatInterval();
         assertThat(progress.maySend()).isFalse();
         progress.accepted(3, 4);
         assertThat(progress.state()).isEqualTo(State.SNAPSHOT);
@@ -92,10 +92,10 @@ final class ProgressTest {
         progress.accepted(5, 0);
         assertThat(progress.lagsCommit(3)).isFalse();
         assertThat(progress.lagsCommit(4)).isTrue();
-        progress.toldCommit(4);
+        progress.sentCommit(4);
         assertThat(progress.lagsCommit(4)).isFalse();
         assertThat(progress.lagsCommit(9)).isTrue();
-        progress.toldCommit(9);
+        progress.sentCommit(9);
         assertThat(progress.lagsCommit(9)).isFalse();
     }
 
@@ -104,7 +104,7 @@ final class ProgressTest {
         progress.accepted(5, 0);
         progress.sent(7, 10, 5);
         assertThat(progress.stalled(7)).isFalse();
-        progress.beat();
+        progress.onHeartbeatInterval();
         assertThat(progress.stalled(7)).isTrue();
         progress.accepted(7, 0);
         assertThat(progress.stalled(7)).isFalse();

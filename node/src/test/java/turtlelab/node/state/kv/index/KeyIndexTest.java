@@ -19,22 +19,22 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import turtlelab.join.base.Thorough;
+import turtlelab.join.base.ThoroughMode;
 import turtlelab.node.base.Bytes;
 import turtlelab.node.state.kv.KeyRange;
 
 class KeyIndexTest {
-    private static final int ROUNDS = Thorough.times(40, 300);
+    private static final int ROUNDS = ThoroughMode.times(40, 300);
     private static final int APART = 200;
-    private static final long PIECE = 256 * 1024;
-    private static final KeyHistory START = KeyHistory.startingWith(2, KeyHistory.Life.OVER);
+    private static final long SLAB = 256 * 1024;
+    private static final KeyHistory START = KeyHistory.startingWith(2, KeyHistory.Generation.DELETED);
 
-    private static final String LONG = "l".repeat(Names.LONG);
+    private static final String LONG = "l".repeat(KeyPool.LONG_KEY_BYTES);
 
     private final KeyIndex index = new KeyIndex(bytes -> Arena.ofAuto().allocate(bytes));
 
     static LongStream seeds() {
-        return LongStream.rangeClosed(1, Thorough.times(1, 4));
+        return LongStream.rangeClosed(1, ThoroughMode.times(1, 4));
     }
 
     @ParameterizedTest(name = "seed {0}")
@@ -42,7 +42,7 @@ class KeyIndexTest {
     void theIndexIsWhatASortedMapWouldBe(long seed) {
         var random = new Random(seed);
         var refusals = new Random(seed);
-        var index = new KeyIndex(bytes -> refusals.nextInt(8) == 0 ? null : piece(bytes));
+        var index = new KeyIndex(bytes -> refusals.nextInt(8) == 0 ? null : slab(bytes));
         var model = new TreeMap<Bytes, KeyHistory>();
         var growing = true;
         for (int i = 0; i < 60_000; i++) {
@@ -52,40 +52,40 @@ class KeyIndexTest {
                 model.remove(key);
                 index.remove(key.raw());
             } else {
-                var history = KeyHistory.startingWith(i << 1, KeyHistory.Life.OVER);
+                var history = KeyHistory.startingWith(i << 1, KeyHistory.Generation.DELETED);
                 model.put(key, history);
                 index.put(key.raw(), history);
             }
             assertThat(index.get(key)).isSameAs(model.get(key));
             if (i % 1000 == 0) {
-                tidy(index);
+                repack(index);
                 assertSame(index, model, key, name(random.nextInt(8000)));
             }
         }
         model.keySet().forEach(key -> index.remove(key.raw()));
-        assertThat(index.behind(null).next()).isFalse();
+        assertThat(index.after(null).next()).isFalse();
         assertThat(index.memory().heapBytes()).isZero();
-        assertThat(index.memory().outsideBytes()).isLessThanOrEqualTo(PIECE);
+        assertThat(index.memory().offHeapBytes()).isLessThanOrEqualTo(SLAB);
     }
 
     @Test
-    void longNamesTakeNoHeapButTheirPlace() {
+    void longKeysUseOnlyAHandleOnTheHeap() {
         for (int i = 0; i < 10_000; i++) {
             index.put(key(LONG.repeat(4), i).raw(), START);
         }
         assertThat(index.memory().heapBytes()).isLessThan(10_000 * 120);
-        assertThat(index.memory().outsideBytes())
-                .isBetween(10_000L * 4 * Names.LONG, 10_000L * 5 * Names.LONG);
+        assertThat(index.memory().offHeapBytes())
+                .isBetween(10_000L * 4 * KeyPool.LONG_KEY_BYTES, 10_000L * 5 * KeyPool.LONG_KEY_BYTES);
     }
 
     @Test
-    void whereThereIsNoOtherRoomLongNamesAreInTheHeap() {
-        var index = new KeyIndex(NameRoom.HEAP);
+    void withoutOffHeapMemoryLongKeysStayOnTheHeap() {
+        var index = new KeyIndex(KeyAllocator.HEAP);
         for (int i = 0; i < 1000; i++) {
             index.put(key(LONG.repeat(4), i).raw(), START);
         }
-        assertThat(index.memory().outsideBytes()).isZero();
-        assertThat(index.memory().heapBytes()).isGreaterThan(1000 * 4 * Names.LONG);
+        assertThat(index.memory().offHeapBytes()).isZero();
+        assertThat(index.memory().heapBytes()).isGreaterThan(1000 * 4 * KeyPool.LONG_KEY_BYTES);
         assertThat(index.get(key(LONG.repeat(4), 999))).isSameAs(START);
     }
 
@@ -93,9 +93,9 @@ class KeyIndexTest {
  * A failed allocation is retried, but not for every key.
  */
     @Test
-    void roomThatIsFoundLaterIsUsed() {
+    void offHeapMemoryThatBecomesAvailableIsUsed() {
         var asked = new AtomicInteger();
-        var index = new KeyIndex(bytes -> asked.getAndIncrement() == 0 ? null : piece(bytes));
+        var index = new KeyIndex(bytes -> asked.getAndIncrement() == 0 ? null : slab(bytes));
         for (int i = 0; i < 1000; i++) {
             index.put(key(LONG, i).raw(), START);
         }
@@ -104,14 +104,14 @@ class KeyIndexTest {
             index.put(key(LONG, i).raw(), START);
         }
         assertThat(asked).hasValueGreaterThan(1);
-        assertThat(index.memory().outsideBytes()).isPositive();
+        assertThat(index.memory().offHeapBytes()).isPositive();
     }
 
     /**
  * A snapshot is installed while the old state is still loaded.
  */
     @Test
-    void whatTakesAnIndexsPlaceSharesItsLongNames() {
+    void aSuccessorIndexSharesLongKeys() {
         for (int i = 0; i < 10_000; i++) {
             index.put(key(LONG, i).raw(), START);
         }
@@ -120,7 +120,7 @@ class KeyIndexTest {
         for (int i = 5_000; i < 10_000; i++) {
             next.put(key(LONG, i).raw(), START);
         }
-        assertThat(next.memory().outsideBytes()).isEqualTo(memory.outsideBytes());
+        assertThat(next.memory().offHeapBytes()).isEqualTo(memory.offHeapBytes());
         for (int i = 10_000; i < 15_000; i++) {
             next.put(key(LONG, i).raw(), START);
         }
@@ -128,9 +128,9 @@ class KeyIndexTest {
         for (int i = 10_000; i < 15_000; i++) {
             next.remove(key(LONG, i).raw());
         }
-        next.settle();
-        assertThat(next.memory().outsideBytes())
-                .isCloseTo(memory.outsideBytes() / 2, within(2 * PIECE));
+        next.releasePredecessor();
+        assertThat(next.memory().offHeapBytes())
+                .isCloseTo(memory.offHeapBytes() / 2, within(2 * SLAB));
         assertThat(next.memory().heapBytes()).isEqualTo(memory.heapBytes() / 2);
         assertThat(index.get(key(LONG, 4_999))).as("for who still reads there").isSameAs(START);
         for (int i = 5_000; i < 10_000; i++) {
@@ -138,14 +138,14 @@ class KeyIndexTest {
             next.remove(key(LONG, i).raw());
         }
         assertThat(next.memory().heapBytes()).isZero();
-        assertThat(next.memory().outsideBytes()).isLessThanOrEqualTo(PIECE);
+        assertThat(next.memory().offHeapBytes()).isLessThanOrEqualTo(SLAB);
     }
 
     /**
  * Otherwise one remaining key would pin the memory of a thousand deleted ones.
  */
     @Test
-    void theFewThatStayAreMovedTogether() {
+    void sparseSlabsAreRepacked() {
         for (int i = 0; i < 20_000; i++) {
             index.put(key(LONG, i).raw(), START);
         }
@@ -154,11 +154,11 @@ class KeyIndexTest {
                 index.remove(key(LONG, i).raw());
             }
         }
-        assertThat(index.isLoose()).isTrue();
-        assertThat(index.memory().outsideBytes()).isGreaterThan(20_000L * Names.LONG);
-        tidy(index);
-        assertThat(index.isLoose()).isFalse();
-        assertThat(index.memory().outsideBytes()).isLessThanOrEqualTo(2 * PIECE);
+        assertThat(index.isFragmented()).isTrue();
+        assertThat(index.memory().offHeapBytes()).isGreaterThan(20_000L * KeyPool.LONG_KEY_BYTES);
+        repack(index);
+        assertThat(index.isFragmented()).isFalse();
+        assertThat(index.memory().offHeapBytes()).isLessThanOrEqualTo(2 * SLAB);
         for (int i = 0; i < 20_000; i += APART) {
             assertThat(index.get(key(LONG, i))).isSameAs(START);
         }
@@ -167,16 +167,16 @@ class KeyIndexTest {
 
     /** The longest that a request can hold. */
     @Test
-    void aNameMayBeLongerThanAPiece() {
+    void aKeyMayBeLongerThanASlab() {
         var long1 = Bytes.utf8("a".repeat(1 << 20) + "1");
         var long2 = Bytes.utf8("a".repeat(1 << 20) + "2");
         index.put(long2.raw(), START);
         index.put(long1.raw(), START);
-        var walk = index.behind(null);
-        assertThat(walk.next()).isTrue();
-        assertThat(walk.key()).isEqualTo(long1.raw());
-        assertThat(walk.next()).isTrue();
-        assertThat(walk.key()).isEqualTo(long2.raw());
+        var cursor = index.after(null);
+        assertThat(cursor.next()).isTrue();
+        assertThat(cursor.key()).isEqualTo(long1.raw());
+        assertThat(cursor.next()).isTrue();
+        assertThat(cursor.key()).isEqualTo(long2.raw());
         index.remove(long1.raw());
         index.remove(long2.raw());
         assertThat(index.memory()).isEqualTo(new KeyMemory(0, 0));
@@ -185,11 +185,11 @@ class KeyIndexTest {
     @Test
     void ascendingAndDescendingKeysAreAllThere() {
         for (int i = 0; i < 20_000; i++) {
-            index.put(key(100_000 + i).raw(), KeyHistory.startingWith(i, KeyHistory.Life.OVER));
-            index.put(key(100_000 - i).raw(), KeyHistory.startingWith(i, KeyHistory.Life.OVER));
+            index.put(key(100_000 + i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
+            index.put(key(100_000 - i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
         }
         var count = 0;
-        for (var walk = index.behind(null); walk.next(); ) {
+        for (var cursor = index.after(null); cursor.next(); ) {
             count++;
         }
         assertThat(count).isEqualTo(39_999);
@@ -198,10 +198,10 @@ class KeyIndexTest {
     /** Between the keys that stay, whole leaves come and go. */
     @ParameterizedTest(name = "long: {0}")
     @ValueSource(booleans = {false, true})
-    void aReaderBesideTheWriterMeetsEveryKeyThatStaysOnce(boolean isLong) throws Exception {
+    void aConcurrentReaderSeesEveryRemainingKeyOnce(boolean isLong) throws Exception {
         var start = isLong ? LONG : "";
         for (int i = 0; i < 2000; i += APART) {
-            index.put(key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Life.OVER));
+            index.put(key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
         }
         var rounds = new AtomicInteger();
         try (var threads = Executors.newSingleThreadExecutor()) {
@@ -216,12 +216,12 @@ class KeyIndexTest {
             while (rounds.incrementAndGet() < ROUNDS) {
                 for (int i = 1; i < 2000; i += i % APART == APART - 1 ? 2 : 1) {
                     index.put(
-                            key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Life.OVER));
+                            key(start, i).raw(), KeyHistory.startingWith(i, KeyHistory.Generation.DELETED));
                 }
                 for (int i = 1; i < 2000; i += i % APART == APART - 1 ? 2 : 1) {
                     index.remove(key(start, i).raw());
                 }
-                tidy(index);
+                repack(index);
             }
             assertThat(reader.get(20, TimeUnit.SECONDS)).isTrue();
         }
@@ -230,8 +230,8 @@ class KeyIndexTest {
     private void assertKeysThatStay() {
         var last = -1;
         var expected = 0;
-        for (var walk = index.behind(null); walk.next(); ) {
-            var number = Integer.parseInt(lastSix(walk.key()));
+        for (var cursor = index.after(null); cursor.next(); ) {
+            var number = Integer.parseInt(lastSix(cursor.key()));
             assertThat(number).isGreaterThan(last);
             last = number;
             if (number % APART == 0) {
@@ -244,8 +244,8 @@ class KeyIndexTest {
 
     private static void assertSame(
             KeyIndex index, NavigableMap<Bytes, KeyHistory> model, Bytes one, Bytes other) {
-        assertWalk(index.behind(null), model);
-        assertWalk(index.behind(one.raw()), model.tailMap(one, false));
+        assertWalk(index.after(null), model);
+        assertWalk(index.after(one.raw()), model.tailMap(one, false));
         assertWalk(index.in(new KeyRange(one, Bytes.utf8("\0"))), model.tailMap(one, true));
         var single = model.subMap(one, true, one, true);
         assertWalk(index.in(KeyRange.single(one)), single);
@@ -255,24 +255,24 @@ class KeyIndexTest {
                 one.compareTo(other) < 0 ? model.subMap(one, true, other, false) : new TreeMap<>());
     }
 
-    private static void assertWalk(KeyIndex.Walk walk, NavigableMap<Bytes, KeyHistory> expected) {
+    private static void assertWalk(KeyIndex.Cursor cursor, NavigableMap<Bytes, KeyHistory> expected) {
         var keys = new ArrayList<Bytes>();
         var histories = new ArrayList<KeyHistory>();
-        while (walk.next()) {
-            keys.add(Bytes.wrap(walk.key()));
-            histories.add(walk.history());
+        while (cursor.next()) {
+            keys.add(Bytes.wrap(cursor.key()));
+            histories.add(cursor.history());
         }
         assertThat(keys).isEqualTo(List.copyOf(expected.keySet()));
         assertThat(histories).isEqualTo(List.copyOf(expected.values()));
     }
 
-    private static void tidy(KeyIndex index) {
-        for (var walk = index.behind(null); walk.next(); ) {
-            index.tidy(walk);
+    private static void repack(KeyIndex index) {
+        for (var cursor = index.after(null); cursor.next(); ) {
+            index.repack(cursor);
         }
     }
 
-    private static MemorySegment piece(int bytes) {
+    private static MemorySegment slab(int bytes) {
         return Arena.ofAuto().allocate(bytes);
     }
 

@@ -13,8 +13,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import turtlelab.node.state.v2.V2Command;
 import turtlelab.node.state.v2.V2Command.Condition;
 import turtlelab.node.state.v2.V2Command.Content;
-import turtlelab.node.state.v2.V2Interest;
-import turtlelab.node.state.v2.V2Next;
+import turtlelab.node.state.v2.V2WatchFilter;
+import turtlelab.node.state.v2.V2WatchResult;
 import turtlelab.node.state.v2.V2Path;
 import turtlelab.node.state.v2.V2Result;
 import turtlelab.node.state.v2.history.V2History;
@@ -28,14 +28,14 @@ class V2TreeModelTest {
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void theTreeAndItsReloadedTwinHoldWhatAFlatMapHolds(long seed) {
-        var chance = new Random(seed);
-        var store = new MemoryStore();
-        var events = new MemoryStore();
+        var random = new Random(seed);
+        var store = new InMemoryV2Store();
+        var events = new InMemoryV2Store();
         var tree = new V2Tree();
         var twin = new V2Tree();
         var model = new Model();
         for (int step = 0; step < 2_000; step++) {
-            var command = anyCommand(chance);
+            var command = anyCommand(random);
             var answer = tree.apply(command);
             assertThat(twin.apply(command)).isEqualTo(answer);
             assertThat(model.apply(command)).as("seed %d: %s", seed, command).isEqualTo(ok(answer));
@@ -43,7 +43,7 @@ class V2TreeModelTest {
                 twin.save(store, events);
                 twin = V2Tree.load(store, events);
                 assertThat(twin.view().hash()).isEqualTo(tree.view().hash());
-                assertThat(happened(twin)).isEqualTo(happened(tree));
+                assertThat(events(twin)).isEqualTo(events(tree));
                 assertThat(flat(tree)).as("seed %d step %d", seed, step).isEqualTo(model.entries);
             }
         }
@@ -52,16 +52,16 @@ class V2TreeModelTest {
     /**
  * Every event that a recursive watcher of the root receives.
  */
-    private static List<V2Next> happened(V2Tree tree) {
-        var interest = new V2Interest("/", true);
-        var told = new ArrayList<V2Next>();
-        long from = Math.max(1, tree.view().index() - V2History.MOST_EVENTS + 1);
+    private static List<V2WatchResult> events(V2Tree tree) {
+        var interest = new V2WatchFilter("/", true);
+        var told = new ArrayList<V2WatchResult>();
+        long from = Math.max(1, tree.view().index() - V2History.MAX_EVENTS + 1);
         var next = tree.view().next(interest, from);
-        while (next instanceof V2Next.Found(var event)) {
+        while (next instanceof V2WatchResult.Found(var event)) {
             told.add(next);
             next = tree.view().next(interest, event.node().modifiedIndex() + 1);
         }
-        assertThat(next).isEqualTo(new V2Next.UpToDate(tree.view().index()));
+        assertThat(next).isEqualTo(new V2WatchResult.UpToDate(tree.view().index()));
         told.add(tree.view().next(interest, from - 1));
         return told;
     }
@@ -70,24 +70,24 @@ class V2TreeModelTest {
         return !(result instanceof V2Result.Error);
     }
 
-    private static V2Command anyCommand(Random chance) {
+    private static V2Command anyCommand(Random random) {
         var path = new StringBuilder();
-        for (int i = chance.nextInt(1, 4); i > 0; i--) {
-            path.append('/').append(NAMES.get(chance.nextInt(NAMES.size())));
+        for (int i = random.nextInt(1, 4); i > 0; i--) {
+            path.append('/').append(NAMES.get(random.nextInt(NAMES.size())));
         }
         var key = path.toString();
-        long expires = chance.nextInt(4) == 0 ? chance.nextInt(1, 1_000) : 0;
-        boolean dir = chance.nextInt(3) == 0;
-        var content = new Content(dir ? "" : "v" + chance.nextInt(3), dir, expires, false);
-        var condition = new Condition("v" + chance.nextInt(3), 0);
-        return switch (chance.nextInt(8)) {
+        long expires = random.nextInt(4) == 0 ? random.nextInt(1, 1_000) : 0;
+        boolean dir = random.nextInt(3) == 0;
+        var content = new Content(dir ? "" : "v" + random.nextInt(3), dir, expires, false);
+        var condition = new Condition("v" + random.nextInt(3), 0);
+        return switch (random.nextInt(8)) {
             case 0, 1 -> new V2Command.Set(key, content);
             case 2 -> new V2Command.Create(key, content);
             case 3 -> new V2Command.Update(key, content);
             case 4 -> new V2Command.CompareAndSwap(key, condition, content);
             case 5 -> new V2Command.CompareAndDelete(key, condition);
-            case 6 -> new V2Command.Delete(key, dir, chance.nextBoolean());
-            default -> new V2Command.Expire(chance.nextInt(100));
+            case 6 -> new V2Command.Delete(key, dir, random.nextBoolean());
+            default -> new V2Command.Expire(random.nextInt(100));
         };
     }
 

@@ -38,7 +38,7 @@ class V2TreeTest {
     }
 
     @Test
-    void aSetOverAFileResetsItsCreationIndexAndTellsWhatWasThere() {
+    void aSetOverAFileResetsItsCreationIndexAndReturnsThePreviousNode() {
         set("/a", "1");
         var event = set("/a", "2");
 
@@ -141,7 +141,7 @@ class V2TreeTest {
     }
 
     @Test
-    void aCompareAndSwapTellsEachPartThatDiffers() {
+    void aCompareAndSwapReportsEachPartThatDiffers() {
         set("/a", "1");
         var content = Content.file("2");
         refuseSwap(new Condition("9", 0), "[9 != 1]");
@@ -163,7 +163,7 @@ class V2TreeTest {
     }
 
     @Test
-    void aDeleteTellsWhatWasThereAndNoMore() {
+    void aDeleteReturnsOnlyThePreviousNode() {
         set("/a", "1");
         var event = changed(new Delete("/a", false, false));
         assertThat(event.node()).isEqualTo(new Node("/a", null, false, 0, null, 2, 1));
@@ -182,7 +182,7 @@ class V2TreeTest {
     }
 
     @Test
-    void aCompareAndDeleteDeletesOnlyWhatItKnows() {
+    void aCompareAndDeleteDeletesOnlyOnAMatch() {
         set("/a", "1");
         refused(
                 new CompareAndDelete("/a", new Condition("2", 0)),
@@ -274,8 +274,8 @@ class V2TreeTest {
 
     @Test
     void onlyWhatChangedIsSaved() {
-        var store = new MemoryStore();
-        var events = new MemoryStore();
+        var store = new InMemoryV2Store();
+        var events = new InMemoryV2Store();
         set("/d/a", "1");
         set("/d/b", "1");
         tree.save(store, events);

@@ -1,0 +1,38 @@
+package turtlelab.features.transcript;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.Parameter;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import turtlelab.labctl.lab.Engine;
+
+/**
+ * Maintenance transcripts, run on each engine with its own etcdctl, because data directories and the tools that restore them are engine-specific.
+ */
+@ParameterizedClass
+@MethodSource("turtlelab.features.transcript.TranscriptRunner#engines")
+@Execution(ExecutionMode.CONCURRENT)
+class MaintenanceTranscriptsIT {
+
+    @Parameter Engine engine;
+    @TempDir Path folder;
+
+    @BeforeAll
+    static void build() throws Exception {
+        TranscriptRunner.build();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"full_disk.transcript", "snapshot.transcript"})
+    void everyOutputMatchesTheTranscript(String name) throws IOException {
+        var own = engine == Engine.ETCD ? TranscriptRunner.Etcdctl.DEBIANS : TranscriptRunner.Etcdctl.OURS;
+        TranscriptRunner.on(engine, folder, own).run("", name);
+    }
+}

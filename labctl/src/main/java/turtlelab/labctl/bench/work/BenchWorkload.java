@@ -1,0 +1,20 @@
+package turtlelab.labctl.bench.work;
+
+import java.time.Duration;
+
+/**
+ * A workload to be measured.
+ */
+public interface BenchWorkload {
+
+    /**
+ * The name in the report.
+ */
+    String name();
+
+    /**
+ * Runs the workload for this duration.
+ * @param targets the nodes, the leader first
+ */
+    LoadResult run(BenchTargets targets, Duration length) throws InterruptedException;
+}

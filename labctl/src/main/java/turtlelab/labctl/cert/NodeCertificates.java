@@ -1,0 +1,160 @@
+package turtlelab.labctl.cert;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.security.cert.X509Certificate;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import turtlelab.drivers.api.DriverCapability;
+import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.tls.CertificateInfo;
+import turtlelab.join.tls.Pem;
+
+/** A node's two certificates, and their copies in the folder {@code tls} beside its settings. */
+public record NodeCertificates(LabCa ca, Driver driver, NodeSpec node) {
+    private static final int CLIENT_PORT = 2379;
+
+    /**
+ * Restricts the folder before a key is written. On a machine the daemon has its own account.
+ */
+    private static final String CREATE_FOLDER = "umask 077 && mkdir -p \"$0\" && chmod 700 \"$0\"";
+
+    private static final String RESTRICT_KEYS =
+            "chmod 600 \"$0\"/*.key && { [ \"$0\" != /etc/turtled/tls ]"
+                    + " || chown -R turtled \"$0\"; }";
+
+    public List<CertSubject> subjects() {
+        return List.of(server(), peer());
+    }
+
+    private CertSubject server() {
+        return new CertSubject(node.name() + "-server", "", hosts(Stream.empty()));
+    }
+
+    private CertSubject peer() {
+        return new CertSubject(node.name() + "-peer", CertSubject.PEER_CN, hosts(relayAddress().stream()));
+    }
+
+    private List<String> hosts(Stream<String> more) {
+        return Stream.concat(
+                        Stream.of(
+                                address(),
+                                node.local(),
+                                node.vm(),
+                                node.name(),
+                                "localhost",
+                                "127.0.0.1"),
+                        Stream.concat(externalAddress().stream(), more))
+                .distinct()
+                .toList();
+    }
+
+    String address() {
+        return driver.location(node).address();
+    }
+
+    /**
+ * The address that labctl connects to, which differs for a cloud machine once it exists.
+ */
+    private Optional<String> externalAddress() {
+        try {
+            return Optional.of(driver.endpoint(node, CLIENT_PORT).replaceFirst(":\\d+$", ""));
+        } catch (LabException _) {
+            return Optional.empty();
+        }
+    }
+
+    /**
+ * The source address of relayed peers, which their certificates must name. Sends no packet.
+ */
+    private Optional<String> relayAddress() {
+        if (!driver.capabilities().contains(DriverCapability.RELAY)) {
+            return Optional.empty();
+        }
+        try (var socket = new DatagramSocket()) {
+            socket.connect(new InetSocketAddress(address(), CLIENT_PORT));
+            return Optional.of(socket.getLocalAddress().getHostAddress());
+        } catch (IOException _) { // its network does not exist yet
+            return Optional.empty();
+        }
+    }
+
+    /**
+ * Installs the TLS files on a created node, and returns the settings that refer to them.
+ */
+    public Map<String, String> install() {
+        ca.initialize();
+        for (var subject : subjects()) {
+            ca.issueIfMissing(subject, LabCa.DEFAULT_VALIDITY);
+            var info = new CertificateInfo(Pem.certificates(ca.certificate(subject)).getFirst());
+            if (!subject.hosts().stream().allMatch(info::isValidFor)) {
+                ca.renew(subject, Duration.between(Instant.now(), info.notAfter()));
+            }
+        }
+        upload();
+        var settings = new TreeMap<String, String>();
+        addSettings("ETCD_", server(), settings);
+        addSettings("ETCD_PEER_", peer(), settings);
+        settings.put("ETCD_CLIENT_CRL_FILE", pathOnNode(ca.revocations()).toString());
+        settings.put("ETCD_PEER_CRL_FILE", pathOnNode(ca.revocations()).toString());
+        settings.put("ETCD_PEER_CERT_ALLOWED_CN", CertSubject.PEER_CN);
+        return settings;
+    }
+
+    private void addSettings(String prefix, CertSubject subject, Map<String, String> settings) {
+        settings.put(prefix + "CERT_FILE", pathOnNode(ca.certificate(subject)).toString());
+        settings.put(prefix + "KEY_FILE", pathOnNode(ca.key(subject)).toString());
+        settings.put(
+                prefix + "TRUSTED_CA_FILE", pathOnNode(ca.certificate(LabCa.SELF)).toString());
+        settings.put(prefix + "CLIENT_CERT_AUTH", "true");
+    }
+
+    /**
+ * Updates each of the node's copies atomically; the daemon uses them for its next connection.
+ */
+    public void upload() {
+        var files =
+                new ArrayList<>(
+                        List.of(ca.certificate(LabCa.SELF), ca.revocations()));
+        subjects()
+                .forEach(it -> files.addAll(List.of(ca.key(it), ca.certificate(it))));
+        var shell = driver.shell(node);
+        shell.expect(ShellCommand.of("/bin/sh", "-c", CREATE_FOLDER, folder().toString()));
+        files.forEach(it -> shell.write(pathOnNode(it), LabCa.text(it)));
+        shell.expect(ShellCommand.of("/bin/sh", "-c", RESTRICT_KEYS, folder().toString()));
+    }
+
+    /**
+ * Validates the copies on the node.
+ */
+    public List<CertStatus> inspect() {
+        return subjects().stream()
+                .map(it -> CertStatus.of(ca, it, Optional.of(address()), () -> readFromNode(it)))
+                .toList();
+    }
+
+    private List<X509Certificate> readFromNode(CertSubject subject) {
+        var file = pathOnNode(ca.certificate(subject));
+        return Pem.certificates(
+                file, driver.shell(node).expect(ShellCommand.of("cat", file.toString())));
+    }
+
+    private Path pathOnNode(Path file) {
+        return folder().resolve(ca.folder().relativize(file));
+    }
+
+    private Path folder() {
+        return driver.location(node).conf().resolveSibling("tls");
+    }
+}

@@ -1,0 +1,96 @@
+package turtlelab.labctl.check;
+
+import java.time.Duration;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.Consumer;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.judge.load.HistoryRecorder;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.script.FaultListener;
+import turtlelab.labctl.script.ScriptRunner;
+import turtlelab.labctl.script.FaultScript;
+
+/**
+ * The main loop of a recording: it runs the fault script, records the faults and reports progress.
+ */
+public final class CheckRun {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(100);
+    private static final Duration REPORT_INTERVAL = Duration.ofSeconds(10);
+
+    private final HistoryRecorder recorder;
+    private final Clock time;
+    private final Consumer<String> output;
+    private final long startNanos;
+    private Deadline nextReport;
+
+    public CheckRun(HistoryRecorder recorder, Clock time, Consumer<String> output) {
+        this.recorder = recorder;
+        this.time = time;
+        this.output = output;
+        startNanos = time.nanos();
+        nextReport = Deadline.in(REPORT_INTERVAL, time);
+    }
+
+    /**
+ * Runs a script, and continues after healing for long enough to see whether writes resume.
+ */
+    public void runScript(LiveLab lab, FaultScript script, Options options) throws InterruptedException {
+        var end = Deadline.in(options.length().orElse(ScriptRunner.UNLIMITED), time);
+        try (var _ = new FaultListener(lab, this::recordFault)) {
+            if (!script.steps().isEmpty()) {
+                try {
+                    new ScriptRunner(lab, this::poll).run(script, options.force(), end);
+                } catch (
+                        LabException
+                                e) { // the history so far is still worth checking
+                    output.accept("The script was aborted: " + e.getMessage());
+                    recorder.aborted(String.valueOf(e.getMessage()));
+                    return;
+                }
+                continueFor(options.recovery().plusSeconds(1));
+            }
+            if (options.length().isPresent()) {
+                continueFor(end.left());
+            }
+        }
+    }
+
+    /**
+ * The options for running a script.
+ * @param length empty to run it to its end
+ * @param force whether its faults may cause quorum loss
+ */
+    public record Options(Optional<Duration> length, Duration recovery, boolean force) {}
+
+    public void continueFor(Duration length) throws InterruptedException {
+        for (var end = Deadline.in(length, time); !end.isOver(); time.pause(POLL_INTERVAL)) {
+            poll();
+        }
+    }
+
+    private void poll() {
+        long operations = recorder.operations();
+        if (nextReport.isOver()) {
+            nextReport = Deadline.in(REPORT_INTERVAL, time);
+            output.accept(
+                    String.format(
+                            Locale.ROOT,
+                            "%6.1f s  %d operations so far",
+                            time.since(startNanos).toMillis() / 1e3,
+                            operations));
+        }
+    }
+
+    private void recordFault(FaultListener.FaultEvent event) {
+        if (event.healed()) {
+            recorder.healed(event.fault().id());
+        } else {
+            recorder.injected(event.fault().id(), event.fault().words());
+        }
+        output.accept(event.toString());
+    }
+}

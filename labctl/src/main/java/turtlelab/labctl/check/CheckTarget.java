@@ -1,0 +1,108 @@
+package turtlelab.labctl.check;
+
+import java.net.URI;
+import java.net.URISyntaxException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Optional;
+import java.util.SequencedMap;
+import java.util.stream.Stream;
+import turtlelab.join.tls.Tls;
+import turtlelab.judge.member.GrpcCheckClient;
+import turtlelab.judge.member.CheckClient;
+import turtlelab.judge.member.Anomaly;
+import turtlelab.labctl.cert.CertSubject;
+import turtlelab.labctl.fault.kind.InvalidFaultException;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.LiveLab;
+
+/**
+ * The cluster to check.
+ * @param urls the members' URLs by display name
+ * @param lab the lab whose faults are injected and recorded; empty for an external cluster
+ */
+public record CheckTarget(
+        String title, SequencedMap<String, URI> urls, Optional<LiveLab> lab, Tls tls) {
+
+    private static final int MAX_MEMBERS = 15;
+    private static final long DEFAULT_ELECTION_MILLIS = 1000;
+
+    public static CheckTarget of(LiveLab lab) {
+        var urls = new LinkedHashMap<String, URI>();
+        lab.lab().nodes().forEach(node -> urls.put(node.name(), URI.create(lab.endpoint(node))));
+        return new CheckTarget(
+                "A lab of %d, %s on %s"
+                        .formatted(urls.size(), lab.lab().engine(), lab.lab().driver()),
+                urls,
+                Optional.of(lab),
+                lab.tls(CertSubject.ROOT));
+    }
+
+    public static CheckTarget at(List<String> endpoints, Tls tls) {
+        var urls = new LinkedHashMap<String, URI>();
+        endpoints.stream().map(CheckTarget::url).forEach(it -> urls.put(it.getAuthority(), it));
+        if (urls.size() > MAX_MEMBERS) {
+            throw new InvalidFaultException("--endpoints: name at most " + MAX_MEMBERS);
+        }
+        return new CheckTarget(
+                "The cluster at " + String.join(", ", urls.keySet()), urls, Optional.empty(), tls);
+    }
+
+    private static URI url(String text) {
+        var invalid =
+                new InvalidFaultException(
+                        "--endpoints %s: use http://HOST:PORT or https://HOST:PORT"
+                                .formatted(text));
+        try {
+            return Optional.of(new URI(text))
+                    .filter(
+                            it ->
+                                    String.valueOf(it.getScheme()).matches("https?")
+                                            && it.getPort() > 0
+                                            && it.getPort() < 1 << 16)
+                    .orElseThrow(() -> invalid);
+        } catch (URISyntaxException _) {
+            throw invalid;
+        }
+    }
+
+    /**
+ * The recovery time limit: two election timeouts. It is longer without pre-vote (off by default in etcd 3.4), since a returning member then deposes the leader, possibly several times.
+ */
+    public Duration recovery() {
+        boolean preVotes =
+                lab.filter(it -> it.lab().engine() == Engine.TURTLED).isPresent()
+                        || setting("ETCD_PRE_VOTE", "false").allMatch("true"::equals);
+        long election =
+                setting("ETCD_ELECTION_TIMEOUT", String.valueOf(DEFAULT_ELECTION_MILLIS))
+                        .mapToLong(Long::parseLong)
+                        .max()
+                        .orElse(DEFAULT_ELECTION_MILLIS);
+        return Duration.ofMillis(election * (preVotes ? 2 : 8));
+    }
+
+    /**
+ * The value of a setting on each node of the lab.
+ */
+    private Stream<String> setting(String name, String fallback) {
+        return lab.stream()
+                .map(LiveLab::lab)
+                .flatMap(
+                        it -> it.nodes().stream().map(node -> it.settings().variables(node.name())))
+                .map(it -> it.getOrDefault(name, fallback));
+    }
+
+    /**
+ * Creates clients for this key prefix; an anomaly is injected into the first.
+ */
+    public List<CheckClient> connect(String prefix, Optional<Anomaly> sin) {
+        var timeout =
+                lab.map(it -> it.driver().requestTimeout().dividedBy(2)).orElse(Duration.ofSeconds(1));
+        var members = new ArrayList<CheckClient>();
+        urls.forEach((name, url) -> members.add(new GrpcCheckClient(name, url, tls, prefix, timeout)));
+        sin.ifPresent(it -> members.set(0, it.injectInto(members.getFirst())));
+        return members;
+    }
+}

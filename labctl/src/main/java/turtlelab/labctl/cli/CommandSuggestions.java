@@ -1,0 +1,75 @@
+package turtlelab.labctl.cli;
+
+import static java.util.Map.entry;
+
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * A source of suggestions for mistyped commands, and for command names from other tools.
+ */
+final class CommandSuggestions {
+
+    private static final Map<String, String> SYNONYMS =
+            Map.ofEntries(
+                    entry("list ls ps nodes info show health", "status"),
+                    entry("create run launch raise boot begin", "up"),
+                    entry("destroy delete rm clean teardown", "down"),
+                    entry("log tail", "logs"),
+                    entry("crash", "kill"),
+                    entry("halt shutdown quit", "stop"),
+                    entry("suspend freeze", "pause"),
+                    entry("unpause continue thaw", "resume"),
+                    entry("ssh shell sh bash attach", "exec"),
+                    entry("conf settings env", "config"),
+                    entry("check diagnose", "doctor"),
+                    entry("grow scale", "add"),
+                    entry("benchmark perf", "bench"),
+                    entry("get put del watch txn lease endpoint alarm compaction defrag", "ctl"),
+                    entry("member members snapshot cluster-health auth user role", "ctl"));
+
+    private CommandSuggestions() {}
+
+    /**
+ * The command to suggest for an unknown one; empty if none is close.
+ */
+    static Optional<String> nearest(String word, Collection<String> commands) {
+        return SYNONYMS.entrySet().stream()
+                .filter(it -> List.of(it.getKey().split(" ", -1)).contains(word))
+                .map(Map.Entry::getValue)
+                .filter(commands::contains)
+                .findFirst()
+                .map(command -> command.equals(CtlCommand.NAME) ? command + " " + word : command)
+                .or(() -> commands.stream().filter(command -> isTypoOf(word, command)).findFirst());
+    }
+
+    /** The same letters in another order, or one letter too many, too few or wrong. */
+    private static boolean isTypoOf(String word, String command) {
+        return sorted(word).equals(sorted(command)) || isOneLetterApart(word, command);
+    }
+
+    private static String sorted(String word) {
+        var letters = word.toCharArray();
+        Arrays.sort(letters);
+        return new String(letters);
+    }
+
+    private static boolean isOneLetterApart(String a, String b) {
+        int same = 0;
+        while (same < Math.min(a.length(), b.length()) && a.charAt(same) == b.charAt(same)) {
+            same++;
+        }
+        var restOfA = a.substring(same);
+        var restOfB = b.substring(same);
+        return withoutFirst(restOfA).equals(restOfB)
+                || withoutFirst(restOfB).equals(restOfA)
+                || withoutFirst(restOfA).equals(withoutFirst(restOfB));
+    }
+
+    private static String withoutFirst(String text) {
+        return text.isEmpty() ? text : text.substring(1);
+    }
+}

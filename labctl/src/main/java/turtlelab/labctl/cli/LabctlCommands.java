@@ -1,0 +1,166 @@
+package turtlelab.labctl.cli;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.HelpCommand;
+import turtlelab.labctl.cli.auto.AutoCommand;
+import turtlelab.labctl.cli.certs.CertsCommand;
+import turtlelab.labctl.cli.compare.CompareCommand;
+import turtlelab.labctl.cli.discovery.DiscoveryCommand;
+import turtlelab.labctl.cli.dns.DnsClusterCommand;
+import turtlelab.labctl.cli.dns.DnsCommand;
+import turtlelab.labctl.cli.fault.CheckCommand;
+import turtlelab.labctl.cli.fault.FaultCommand;
+import turtlelab.labctl.cli.fault.KillCommand;
+import turtlelab.labctl.cli.fault.PauseCommand;
+import turtlelab.labctl.cli.fault.ResumeCommand;
+import turtlelab.labctl.cli.incident.IncidentCommand;
+import turtlelab.labctl.cli.install.CompletionCommand;
+import turtlelab.labctl.cli.install.InstallCommand;
+import turtlelab.labctl.cli.install.UninstallCommand;
+import turtlelab.labctl.cli.join.JoinCommand;
+import turtlelab.labctl.cli.join.QuorumCommand;
+import turtlelab.labctl.cli.join.WhatIfCommand;
+import turtlelab.labctl.cli.lesson.LessonCommand;
+import turtlelab.labctl.cli.room.RoomCommand;
+import turtlelab.labctl.cli.time.TimeCommand;
+import turtlelab.labctl.cli.verb.AddCommand;
+import turtlelab.labctl.cli.verb.ConfigCommand;
+import turtlelab.labctl.cli.verb.DoctorCommand;
+import turtlelab.labctl.cli.verb.DownCommand;
+import turtlelab.labctl.cli.verb.ExecCommand;
+import turtlelab.labctl.cli.verb.InitCommand;
+import turtlelab.labctl.cli.verb.LabsCommand;
+import turtlelab.labctl.cli.verb.LogsCommand;
+import turtlelab.labctl.cli.verb.ReplaceCommand;
+import turtlelab.labctl.cli.verb.RestartCommand;
+import turtlelab.labctl.cli.verb.StartCommand;
+import turtlelab.labctl.cli.verb.StatusCommand;
+import turtlelab.labctl.cli.verb.StopCommand;
+import turtlelab.labctl.cli.verb.UpCommand;
+import turtlelab.labctl.cli.view.ViewCommand;
+
+/**
+ * The list of labctl's top-level commands.
+ */
+final class LabctlCommands {
+
+    /** In the order of the help. */
+    private static final List<Group> GROUPS =
+            List.of(
+                    group(
+                            "Lab",
+                            InitCommand.class,
+                            UpCommand.class,
+                            StartCommand.class,
+                            StopCommand.class,
+                            RestartCommand.class,
+                            DownCommand.class),
+                    group(
+                            "Inspect",
+                            StatusCommand.class,
+                            LogsCommand.class,
+                            ExecCommand.class,
+                            ConfigCommand.class,
+                            DoctorCommand.class,
+                            LabsCommand.class,
+                            ViewCommand.class),
+                    group("Clients", CtlCommand.class, CertsCommand.class),
+                    group(
+                            "Faults",
+                            KillCommand.class,
+                            PauseCommand.class,
+                            ResumeCommand.class,
+                            FaultCommand.class,
+                            TimeCommand.class),
+                    group("Measure", CheckCommand.class, BenchCommand.class, CompareCommand.class),
+                    group(
+                            "Membership",
+                            AddCommand.class,
+                            ReplaceCommand.class,
+                            QuorumCommand.class,
+                            WhatIfCommand.class,
+                            JoinCommand.class,
+                            AutoCommand.class),
+                    group(
+                            "Discovery",
+                            DiscoveryCommand.class,
+                            DnsCommand.class,
+                            DnsClusterCommand.class),
+                    group(
+                            "Teaching",
+                            LessonCommand.class,
+                            IncidentCommand.class,
+                            RoomCommand.class),
+                    group(
+                            "Setup",
+                            InstallCommand.class,
+                            UninstallCommand.class,
+                            CompletionCommand.class,
+                            VersionCommand.class,
+                            HelpCommand.class));
+
+    private static final List<Class<?>> ALL =
+            GROUPS.stream().flatMap(it -> it.commands().stream()).toList();
+
+    private static final List<Class<?>> NEED_ALL =
+            List.of(HelpCommand.class, CompletionCommand.class, InstallCommand.class);
+
+    private record Group(String title, List<Class<?>> commands) {}
+
+    private LabctlCommands() {}
+
+    private static Group group(String title, Class<?>... commands) {
+        return new Group(title, List.of(commands));
+    }
+
+    /** The command list of {@code labctl help}, grouped by task. */
+    static String listByTask(CommandLine.Help help) {
+        var text = new StringBuilder();
+        for (var group : GROUPS) {
+            text.append("%n%s:%n".formatted(group.title()));
+            for (var command : group.commands()) {
+                var header =
+                        Objects.requireNonNull(command.getAnnotation(Command.class)).header()[0];
+                var row =
+                        CommandLine.Help.TextTable.forColumnWidths(
+                                help.colorScheme(),
+                                15,
+                                help.commandSpec().usageMessage().width() - 15);
+                row.addRowValues("  " + name(command), header.replace("%n", ""));
+                text.append(row);
+            }
+        }
+        return text.toString();
+    }
+
+    static List<String> names() {
+        return ALL.stream().map(LabctlCommands::name).toList();
+    }
+
+    /**
+ * The commands that a command line needs: usually only the one that it runs or asks help for. Loading the options of all takes longer than running most commands.
+ */
+    static List<Class<?>> neededBy(String... args) {
+        if (args.length == 2 && args[0].equals(name(HelpCommand.class))) {
+            return standalone(args[1]).map(it -> List.<Class<?>>of(it, HelpCommand.class)).orElse(ALL);
+        }
+        return args.length == 0 ? ALL : standalone(args[0]).map(List::<Class<?>>of).orElse(ALL);
+    }
+
+    /**
+ * The command of this name, if it works without loading the others.
+ */
+    private static Optional<Class<?>> standalone(String name) {
+        return ALL.stream()
+                .filter(command -> name(command).equals(name) && !NEED_ALL.contains(command))
+                .findFirst();
+    }
+
+    private static String name(Class<?> command) {
+        return Objects.requireNonNull(command.getAnnotation(Command.class)).name();
+    }
+}

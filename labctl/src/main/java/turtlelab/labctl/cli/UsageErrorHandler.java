@@ -1,0 +1,101 @@
+package turtlelab.labctl.cli;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.Model.ArgSpec;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.UnmatchedArgumentException;
+
+/**
+ * A formatter of command-line usage errors that suggests the correct usage.
+ */
+record UsageErrorHandler(ParameterException failure) {
+
+    /**
+ * The command name, the error, and a pointer to the help.
+ */
+    List<String> lines() {
+        var command = failure.getCommandLine().getCommandSpec();
+        var name = command.qualifiedName();
+        var help = "See `labctl help" + name.substring(command.root().name().length()) + "`.";
+        return List.of(name + ": " + describe(command), help);
+    }
+
+    private String describe(CommandSpec command) {
+        return switch (failure) {
+            case UnmatchedArgumentException e when !command.subcommands().isEmpty() ->
+                    unknownCommand(command, e.getUnmatched().getFirst());
+            case UnmatchedArgumentException e -> unexpected(e);
+            case MissingParameterException e when !isValueMissing() -> missing(command, e);
+            default -> other(command);
+        };
+    }
+
+    private String other(CommandSpec command) {
+        if (message().startsWith("Unknown subcommand")) { // as the argument of help
+            return unknownCommand(command, failure.getValue());
+        }
+        return message().equals("Missing required subcommand")
+                ? "a command is missing: " + String.join(", ", command.subcommands().keySet())
+                : message();
+    }
+
+    private String message() {
+        return String.valueOf(failure.getMessage());
+    }
+
+    private static String unknownCommand(CommandSpec command, String token) {
+        if (token.startsWith("-")) {
+            return "no command before " + token;
+        }
+        var suggestion = CommandSuggestions.nearest(token, command.subcommands().keySet());
+        return "there is no command '%s'".formatted(token)
+                + suggestion.map(it -> "; did you mean `" + command.qualifiedName() + " " + it + "`?")
+                        .orElse("");
+    }
+
+    private static String unexpected(UnmatchedArgumentException e) {
+        var token = e.getUnmatched().getFirst();
+        if (!e.isUnknownOption()) {
+            return "unexpected argument '%s'".formatted(token);
+        }
+        var suggestion = e.getSuggestions().stream().findFirst();
+        return "there is no option %s%s"
+                .formatted(token, suggestion.map("; did you mean %s?"::formatted).orElse(""));
+    }
+
+    /**
+ * Whether an option was given without its value.
+ */
+    private boolean isValueMissing() {
+        return message().contains("parameter for option");
+    }
+
+    private static String missing(CommandSpec command, MissingParameterException e) {
+        var names = e.getMissing().stream().map(UsageErrorHandler::token).collect(Collectors.joining(", "));
+        return names
+                + (e.getMissing().size() == 1 ? " is missing" : " are missing")
+                + example(command).map(", as in `%s`"::formatted).orElse("");
+    }
+
+    private static String token(ArgSpec argument) {
+        return argument instanceof OptionSpec option
+                ? option.longestName() + " " + option.paramLabel()
+                : argument.paramLabel();
+    }
+
+    /**
+ * The first example of the help, without its explanation.
+ */
+    private static Optional<String> example(CommandSpec command) {
+        return Stream.of(command.usageMessage().footer())
+                .filter(line -> line.startsWith("  labctl "))
+                .map(line -> line.strip().replaceFirst(" {2,}.*", ""))
+                .findFirst();
+    }
+}

@@ -1,0 +1,67 @@
+package turtlelab.labctl.cli.incident;
+
+import java.security.SecureRandom;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.classroom.incident.AttemptRecord;
+import turtlelab.classroom.incident.Incident;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.incident.IncidentStore;
+import turtlelab.labctl.incident.IncidentLauncher;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * A test run of one incident in a lab that does not exist yet; it cleans up afterwards.
+ */
+record IncidentSelfCheck(LiveLab lab, ScopedLabctl labctl) {
+    private static final List<String> FINISH = List.of("incident", "finish");
+
+    /**
+ * The first failed expectation, if any.
+ */
+    Optional<String> firstFailure(Incident incident) throws InterruptedException {
+        try {
+            new IncidentLauncher(lab, labctl::echoAndRun, new SecureRandom())
+                    .start(incident, false, ProgressReporter.silent());
+            return solveAndFinish(incident);
+        } catch (LabException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        } finally {
+            cleanUp();
+        }
+    }
+
+    private Optional<String> solveAndFinish(Incident incident) {
+        if (labctl.echoAndRun(FINISH) != ExitCodes.CHECK_FAILED) {
+            return Optional.of("`finish` does not refuse before the repair");
+        }
+        if (labctl.echoAndRun(List.of("incident", "solve")) != ExitCodes.OK) {
+            return Optional.of("the solution does not repair it");
+        }
+        if (labctl.echoAndRun(FINISH) != ExitCodes.OK) {
+            return Optional.of("`finish` refuses after the repair");
+        }
+        int steps = new IncidentStore(lab.folder()).last().map(AttemptRecord::changes).orElse(0);
+        return steps < 1 || steps > incident.par().steps()
+                ? Optional.of(
+                        "the solution takes %d steps; par is %s".formatted(steps, incident.par()))
+                : Optional.empty();
+    }
+
+    /**
+ * Kills all nodes, including added ones, and removes the lab.
+ */
+    private void cleanUp() throws InterruptedException {
+        boolean interrupted = Thread.interrupted();
+        new IncidentStore(lab.folder()).discard();
+        var existing = lab.folder().recorded().map(lab::withLab);
+        existing.ifPresent(it -> it.lab().nodes().forEach(node -> it.signal(node, Signal.KILL)));
+        var _ = labctl.run(List.of("down")); // on failure the temporary lab cleans up
+        if (interrupted) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}

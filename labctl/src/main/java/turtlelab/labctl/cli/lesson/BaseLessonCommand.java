@@ -1,0 +1,166 @@
+package turtlelab.labctl.cli.lesson;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
+import turtlelab.classroom.lesson.format.InvalidLessonException;
+import turtlelab.classroom.lesson.format.RawLesson;
+import turtlelab.classroom.lesson.format.LessonCatalog;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.Json;
+import turtlelab.join.base.Spelling;
+import turtlelab.labctl.cli.open.ExitCodes;
+import turtlelab.labctl.cli.open.OptionValues;
+import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.lesson.LessonController;
+import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.lesson.BuiltInLessons;
+import turtlelab.labctl.lesson.LessonSession;
+
+/**
+ * The base class of the {@code labctl lesson} commands.
+ */
+abstract class BaseLessonCommand implements Callable<Integer> {
+    @Mixin private final LabOptions options = new LabOptions();
+    @Spec private @Nullable CommandSpec spec;
+
+    @Override
+    public final Integer call() throws InterruptedException {
+        var parsed = Objects.requireNonNull(spec).commandLine().getParseResult();
+        if (parsed.hasMatchedOption("--engine") || parsed.hasMatchedOption("--driver")) {
+            throw OptionValues.invalid("a lesson chooses its engine and driver itself: leave them out");
+        }
+        try {
+            if (!parsed.hasMatchedOption("--json")) {
+                store().notice().ifPresent(printer()::notice);
+            }
+            return execute();
+        } catch (InvalidLessonException e) {
+            throw new LabException(LabException.Kind.CONFIGURATION, String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Returns the exit code. */
+    abstract int execute() throws InterruptedException, IOException;
+
+    final CliSession session() {
+        return options.session();
+    }
+
+    final CliLessonContext context() {
+        return new CliLessonContext(options);
+    }
+
+    final ProgressStore store() {
+        return new ProgressStore(options.folder());
+    }
+
+    final LessonPrinter printer() {
+        return new LessonPrinter(session());
+    }
+
+    /**
+ * The state of the running lesson, freshly evaluated.
+ */
+    static LessonSession currentState(LessonController runner) throws InterruptedException {
+        return runner.checker()
+                .check()
+                .orElseThrow(
+                        () ->
+                                OptionValues.invalid(
+                                        "no lesson runs here: begin with `labctl lesson start"
+                                                + " first-cluster`, or see `labctl lesson list`"));
+    }
+
+    /** The lessons of a folder or a pack, else those of labctl. */
+    final LessonCatalog catalog(Optional<Path> origin) {
+        return origin.map(LessonCatalog::at)
+                .orElseGet(() -> BuiltInLessons.of(session().context().programLocator()));
+    }
+
+    /**
+ * The folder or pack that the argument names; empty for a built-in lesson.
+ */
+    final Optional<Path> origin(String arg) {
+        var builtIn = catalog(Optional.empty());
+        if (builtIn.find(arg).isPresent()) {
+            return Optional.empty();
+        }
+        var path = session().folder().resolve(arg).normalize();
+        if (!Files.exists(path)) {
+            throw unknown(arg, builtIn);
+        }
+        return Optional.of(path);
+    }
+
+    static LabException unknown(String arg, LessonCatalog catalog) {
+        return OptionValues.invalid(
+                "there is no lesson, folder or pack '%s': %s"
+                        .formatted(
+                                arg,
+                                Spelling.nearest(arg, catalog.names())
+                                        .map("did you mean '%s'?"::formatted)
+                                        .orElse("see `labctl lesson list`")));
+    }
+
+    /** Begins a lesson in the learner's language, and shows its first step. */
+    final int begin(RawLesson rawLesson, Optional<Path> origin, boolean replace)
+            throws InterruptedException {
+        var _ = rawLesson.parse(); // reports errors with the author's file names
+        var runner = new LessonController(context());
+        runner.start(rawLesson.localized(language()), origin, replace);
+        store().dropNotice();
+        printer().show(currentState(runner));
+        return ExitCodes.OK;
+    }
+
+    private String language() {
+        return Stream.of("LC_ALL", "LC_MESSAGES", "LANG")
+                .map(it -> session().environment().getOrDefault(it, ""))
+                .filter(it -> !it.isEmpty())
+                .findFirst()
+                .orElse("")
+                .replaceFirst("[^a-z].*", "");
+    }
+
+    /**
+ * The learner's progress as JSON.
+ */
+    static String json(LessonSession state) {
+        var all = new LinkedHashMap<String, Object>();
+        all.put("lesson", state.lesson().name());
+        all.put("step", state.progress().step());
+        all.put("steps", state.progress().steps());
+        all.put("name", state.step().name());
+        all.put("met", state.progress().met());
+        all.put("recorded", state.isRecorded());
+        all.put("unmet", state.unmet());
+        all.put("text", state.text());
+        all.put("hints", state.hints());
+        return Json.write(all);
+    }
+
+    /**
+ * The option of commands that create a lab.
+ */
+    static final class ReplaceOption {
+        @Option(
+                names = "--replace",
+                description = "Replace the lab even if it has keys that no lesson created.")
+        boolean enabled;
+    }
+}

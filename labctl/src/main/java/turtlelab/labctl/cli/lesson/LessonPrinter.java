@@ -1,0 +1,134 @@
+package turtlelab.labctl.cli.lesson;
+
+import java.util.Optional;
+import turtlelab.classroom.event.LabEvent;
+import turtlelab.join.text.Printable;
+import turtlelab.labctl.cli.open.CliSession;
+import turtlelab.labctl.lesson.ProgressStore;
+import turtlelab.labctl.lesson.LessonSession;
+
+/**
+ * A printer of lessons for the terminal. Each output ends with the command to type next.
+ */
+record LessonPrinter(CliSession session) {
+    private static final int MAX_WIDTH = 88;
+
+    /**
+ * Prints the step, with the hints requested so far.
+ */
+    void show(LessonSession state) {
+        var lesson = state.lesson();
+        var progress = state.progress();
+        if (progress.step() == 1) {
+            print("%s (about %d minutes)".formatted(lesson.title(), lesson.minutes()));
+            print("Goal: ", lesson.goal());
+            line("");
+        }
+        line("== " + position(state) + " ==");
+        line("");
+        var parts = state.text().split("\n\\s*\n", 2);
+        print(parts[0]);
+        state.prediction().filter(_ -> !progress.met()).ifPresent(this::printQuestion);
+        if (parts.length > 1) {
+            line("");
+            print(parts[1]);
+        }
+        line("");
+        state.hints().forEach(it -> print("Hint: ", it));
+        if (progress.met()) {
+            completed(state);
+        } else {
+            print("Done? `labctl lesson check`. Stuck? `labctl lesson hint`.");
+        }
+    }
+
+    static String position(LessonSession state) {
+        var progress = state.progress();
+        return "%s, step %d of %d: %s"
+                .formatted(
+                        progress.lesson(),
+                        progress.step(),
+                        progress.steps(),
+                        state.step().name());
+    }
+
+    private void printQuestion(LabEvent.Prediction prediction) {
+        line("");
+        print("Predict: ", prediction.ask());
+        for (int i = 0; i < prediction.answers().size(); i++) {
+            var own = prediction.chosen().equals(Optional.of(i + 1)) ? "  <- your guess" : "";
+            print("  %d) ".formatted(i + 1), prediction.answers().get(i) + own);
+        }
+        if (prediction.chosen().isEmpty()) {
+            print("Enter your guess with `labctl lesson predict N`; it is not scored.");
+        }
+    }
+
+    /**
+ * Prints the outcome of a completed step, and how to continue.
+ */
+    void completed(LessonSession state) {
+        outcome(state);
+        line("");
+        print("Go on with `labctl lesson next`.");
+    }
+
+    /**
+ * Prints only the outcome of a completed step.
+ */
+    void outcome(LessonSession state) {
+        print(
+                position(state)
+                        + (state.isRecorded()
+                                ? ". Recorded: there is no etcd here."
+                                : ". Done."));
+        state.prediction().ifPresent(this::printAnswer);
+        if (state.progress().isFinished()) {
+            line("");
+            print("You have finished this lesson. " + state.placeholders().expand(state.lesson().why()));
+        }
+    }
+
+    private void printAnswer(LabEvent.Prediction prediction) {
+        var right = prediction.answers().get(prediction.right().orElseThrow() - 1);
+        var guess =
+                prediction
+                        .chosen()
+                        .map(it -> prediction.answers().get(it - 1))
+                        .map(
+                                it ->
+                                        it.equals(right)
+                                                ? ", as you expected"
+                                                : " (you expected: " + it + ")")
+                        .orElse("");
+        line("");
+        print(prediction.ask());
+        print("Answer: ", "%s%s. %s".formatted(right, guess, prediction.because().orElse("")));
+    }
+
+    /**
+ * Prints the teacher's messages, each sanitized to one line.
+ */
+    void notice(String text) {
+        for (var message : text.split(ProgressStore.NOTICE_SEPARATOR, -1)) {
+            print("Your teacher says: ", Printable.line(message, " "));
+        }
+        line("");
+    }
+
+    void print(String text) {
+        paragraphs().of(text).forEach(this::line);
+    }
+
+    void print(String prefix, String text) {
+        paragraphs().wrapped(prefix, text).forEach(this::line);
+    }
+
+    void line(String line) {
+        session.streams().out().println(line);
+    }
+
+    private MarkdownWrapper paragraphs() {
+        return new MarkdownWrapper(Math.min(MAX_WIDTH, session.terminal().width()));
+    }
+}

@@ -1,0 +1,44 @@
+package turtlelab.labctl.cli.room;
+
+import java.time.Instant;
+import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import turtlelab.classroom.room.learner.RoomMembership;
+import turtlelab.classroom.room.message.RoomText;
+
+/**
+ * The messages that tell a learner what is shared with a room.
+ */
+final class SharingNotices {
+    private SharingNotices() {}
+
+    static List<String> of(RoomMembership it) {
+        var name = it.name().isEmpty() ? "without a name" : "as " + RoomText.escape(it.name());
+        return List.of(
+                "You have seat %d in the room at %s, %s."
+                        .formatted(it.ticket().seat(), it.address(), name),
+                "You share: lesson and step, whether and when a step was met, how many checks and"
+                        + " hints you used,",
+                "and labctl's version. Never: keys, values, commands, addresses, host names,"
+                        + " predictions.",
+                it.mayReset()
+                        ? "The teacher may reset your lesson without asking."
+                        : "The teacher can ask you to reset your lesson; you decide.",
+                "`labctl room help` raises your hand. Sharing ends with `labctl room leave`, or at"
+                        + " %s.".formatted(clock(it.ends())));
+    }
+
+    static String reminder(RoomMembership it) {
+        return "In the room at %s you share: lesson and step.".formatted(it.address());
+    }
+
+    static String unreachable(Instant since) {
+        return "The room has not answered since %s. Your lab goes on.".formatted(clock(since));
+    }
+
+    private static LocalTime clock(Instant time) {
+        return LocalTime.ofInstant(time, ZoneId.systemDefault()).truncatedTo(ChronoUnit.MINUTES);
+    }
+}

@@ -1,0 +1,84 @@
+package turtlelab.labctl.cli.time;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import java.util.ArrayList;
+import java.util.List;
+import turtlelab.join.base.Json;
+import turtlelab.join.motion.ClockSpeed;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.motion.SlowMotionMessages;
+import turtlelab.labctl.relay.MessageEvent;
+import turtlelab.labctl.render.TerminalTable;
+
+/**
+ * A formatter of a lab's time mode and held messages, as text or as JSON.
+ * @param happened descriptions of what a step did; empty if no step was taken
+ */
+record TimePrinter(LiveLab lab, ClockSpeed clockSpeed, List<String> happened, List<MessageEvent> held) {
+
+    private static final int MAX_ROWS = 20;
+
+    List<String> lines(int width) {
+        var lines = new ArrayList<>(happened);
+        if (happened.isEmpty()) {
+            var texts = new SlowMotionMessages(lab);
+            lines.add(texts.details(clockSpeed));
+            texts.unsupportedReason().ifPresent(lines::add);
+            lines.addAll(SlowMotionMessages.forClients(clockSpeed));
+        }
+        if (clockSpeed == ClockSpeed.HAND) {
+            lines.addAll(
+                    held.isEmpty()
+                            ? List.of("No message is held: `labctl time next` advances time.")
+                            : table(width));
+        }
+        return lines;
+    }
+
+    private List<String> table(int width) {
+        var table = new TerminalTable("HELD", "FROM", "TO", "KIND", "TERM", "INDEX", "ENTRIES");
+        for (var message : held.subList(0, Math.min(held.size(), MAX_ROWS))) {
+            table.row(
+                    Long.toString(message.number()),
+                    message.link().from(),
+                    message.link().to(),
+                    message.kind(),
+                    Long.toString(message.term()),
+                    orDash(message.index()),
+                    orDash(message.entries()));
+        }
+        var lines = new ArrayList<>(table.lines(width));
+        if (held.size() > MAX_ROWS) {
+            lines.add("and %d more, which --json lists".formatted(held.size() - MAX_ROWS));
+        }
+        return lines;
+    }
+
+    private static String orDash(long number) {
+        return number == 0 ? "-" : Long.toString(number);
+    }
+
+    String json() {
+        var texts = new SlowMotionMessages(lab);
+        var json =
+                JsonNodeFactory.instance
+                        .objectNode()
+                        .put("pace", clockSpeed.toString())
+                        .put("rate", clockSpeed.rate())
+                        .put("changeable", texts.unsupportedReason().isEmpty())
+                        .put("remark", texts.unsupportedReason().orElseGet(() -> texts.details(clockSpeed)));
+        happened.forEach(json.putArray("happened")::add);
+        var messages = json.putArray("held");
+        for (var message : held) {
+            messages.addObject()
+                    .put("number", message.number())
+                    .put("from", message.link().from())
+                    .put("to", message.link().to())
+                    .put("kind", message.kind())
+                    .put("term", message.term())
+                    .put("index", message.index())
+                    .put("entries", message.entries());
+        }
+        return Json.pretty(json);
+    }
+}

@@ -1,0 +1,123 @@
+package turtlelab.labctl.cli.view;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.classroom.journal.EventLogFile;
+import turtlelab.classroom.journal.EventJournal;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.base.StdStreams;
+import turtlelab.labctl.cli.open.LabOptions;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lesson.LessonSource;
+import turtlelab.labctl.render.Terminal;
+import turtlelab.labctl.view.LabActionExecutor;
+import turtlelab.labctl.view.source.LabMonitor;
+
+/**
+ * One run of {@code labctl view}: it observes a lab, and decides when to exit.
+ */
+final class ViewSession implements AutoCloseable {
+    private static final Duration HEARTBEAT = Duration.ofSeconds(1);
+
+    /**
+ * Bridges the gap between a {@code down} and an immediate {@code up}.
+ */
+    private static final Duration GRACE = Duration.ofSeconds(5);
+
+    private final LabOptions options;
+    private final Clock time;
+    private final Optional<Deadline> end;
+    private final EventJournal journal;
+    private final LabActionExecutor actions;
+    private Optional<LabMonitor> observer = Optional.empty();
+    private Optional<LiveLab> lab = Optional.empty();
+    private Optional<Long> lastInUse = Optional.empty();
+
+    ViewSession(LabOptions options, Optional<Duration> limit) {
+        this.options = options;
+        var _ = options.find(); // fail early on a bad option or a damaged record
+        time = options.session().context().time();
+        end = limit.map(it -> Deadline.in(it, time));
+        var wall = InstantSource.system();
+        var eventLog = new EventLogFile(options.folder().eventLog());
+        journal = new EventJournal(wall, time, HEARTBEAT, eventLog);
+        journal.restore(eventLog.read(wall.instant()));
+        actions = new LabActionExecutor(journal, this::endpoint, this::run);
+    }
+
+    /**
+ * Starts observing, which keeps a small machine busy for a moment.
+ */
+    void begin() {
+        var lessons = new LessonSource(options.folder(), this::currentLab);
+        observer = Optional.of(new LabMonitor(this::currentLab, journal, time, List.of(lessons)));
+    }
+
+    EventJournal journal() {
+        return journal;
+    }
+
+    LabActionExecutor actions() {
+        return actions;
+    }
+
+    boolean isOver() {
+        return isLabGone() || end.filter(Deadline::isOver).isPresent();
+    }
+
+    /**
+ * Whether the lab is gone for good; a lesson replacing its lab does not count.
+ */
+    boolean isLabGone() {
+        var view = journal.view();
+        if (!view.nodes().isEmpty() || view.hasLesson() || actions.isBusy()) {
+            lastInUse = Optional.of(time.nanos());
+        }
+        return lastInUse.filter(it -> time.since(it).compareTo(GRACE) > 0).isPresent();
+    }
+
+    /**
+ * Cached while the lab's record is unchanged, to reuse its connections.
+ */
+    private synchronized Optional<LiveLab> currentLab() {
+        if (!options.folder().recorded().equals(lab.map(LiveLab::lab))) {
+            lab = options.find();
+        }
+        return lab;
+    }
+
+    private String endpoint(String name) {
+        var live = currentLab().orElseGet(options::existing);
+        return live.endpoint(live.lab().node(name));
+    }
+
+    private LabActionExecutor.RunResult run(List<String> args) {
+        var output = new ByteArrayOutputStream();
+        var print = new PrintStream(output, true, UTF_8);
+        var session = options.session();
+        var environment = new HashMap<>(session.environment());
+        environment.keySet().removeIf(it -> it.matches("ETCDCTL_(ENDPOINTS|API)"));
+        environment.putIfAbsent("ETCDCTL_DIAL_TIMEOUT", "5s"); // the first call loads all of gRPC
+        var quiet =
+                session.with(
+                                new StdStreams(InputStream.nullInputStream(), print, print),
+                                Terminal.none())
+                        .with(environment)
+                        .in(options.folder().path().resolveSibling(""));
+        return new LabActionExecutor.RunResult(options.invoker().call(quiet, args), output.toString(UTF_8));
+    }
+
+    @Override
+    public void close() {
+        observer.ifPresent(LabMonitor::close);
+    }
+}

@@ -1,0 +1,82 @@
+package turtlelab.labctl.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import turtlelab.join.base.Json;
+
+/** A watch on all keys of one node, through the v3 JSON gateway. */
+public final class AllKeysWatch implements AutoCloseable {
+    private static final String ALL = "AA==";
+
+    private final BufferedReader lines;
+
+    /** One change; the value is empty when the key was deleted. */
+    public record Change(long revision, String key, Optional<String> value, boolean leased) {}
+
+    /**
+ * Thrown when the node rejects or cancels the watch.
+ */
+    public static final class CanceledException extends IOException {
+        private static final long serialVersionUID = 1;
+
+        private final long compacted;
+
+        CanceledException(long compacted) {
+            this.compacted = compacted;
+        }
+
+        /**
+ * The compaction revision, if compaction is the cause; otherwise 0.
+ */
+        public long compacted() {
+            return compacted;
+        }
+    }
+
+    /** Begins with this revision. */
+    public AllKeysWatch(NodeClient node, long from) throws IOException, InterruptedException {
+        var watch = Map.of("key", ALL, "range_end", ALL, "start_revision", from, "fragment", true);
+        var body = node.stream("/v3/watch", Map.of("create_request", watch));
+        lines = new BufferedReader(new InputStreamReader(body, UTF_8));
+    }
+
+    /**
+ * Blocks until the next watch response, which may have no events, or an interrupt.
+ */
+    public List<Change> next() throws IOException {
+        var result = Json.read(Objects.requireNonNullElse(lines.readLine(), "")).path("result");
+        if (result.isMissingNode() || result.path("canceled").asBoolean()) {
+            throw new CanceledException(result.path("compact_revision").asLong());
+        }
+        return result.path("events").valueStream().map(AllKeysWatch::change).toList();
+    }
+
+    private static Change change(JsonNode event) {
+        var kv = event.path("kv");
+        return new Change(
+                kv.path("mod_revision").asLong(),
+                text(kv.path("key")),
+                event.path("type").asText().equals("DELETE")
+                        ? Optional.empty()
+                        : Optional.of(text(kv.path("value"))),
+                kv.has("lease"));
+    }
+
+    private static String text(JsonNode base64) {
+        return new String(Base64.getDecoder().decode(base64.asText()), UTF_8);
+    }
+
+    @Override
+    public void close() throws IOException {
+        lines.close();
+    }
+}

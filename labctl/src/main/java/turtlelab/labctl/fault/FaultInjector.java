@@ -1,0 +1,216 @@
+package turtlelab.labctl.fault;
+
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.join.base.Deadline;
+import turtlelab.labctl.fault.kind.Fault;
+import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.fault.kind.FaultSpec;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * A service that injects and heals the faults of a lab. A fault is in the {@link FaultStore} from before its first effect until it is fully undone, so a crash in between leaves no untracked fault. Only one thread per process may inject and heal.
+ */
+public final class FaultInjector {
+
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(10);
+
+    /** A machine may be slow to respond, but an error that it reports rarely goes away. */
+    private static final Duration MACHINE_RETRY_TIMEOUT = Duration.ofSeconds(5);
+
+    private final LiveLab lab;
+    private final FaultStore store;
+    private final ProcessFaults processes;
+    private final Set<Integer> own = new HashSet<>();
+
+    public FaultInjector(LiveLab lab, ProgressReporter progress) {
+        this.lab = lab;
+        this.store = new FaultStore(lab.faultDaemon());
+        this.processes = new ProcessFaults(lab, progress);
+    }
+
+    /**
+ * The active faults, oldest first, without the hidden ones.
+ */
+    public List<Fault> active() {
+        return store.read().faults().stream()
+                .filter(it -> !it.hidden() && !processes.isUndone(it))
+                .toList();
+    }
+
+    /**
+ * Injects a fault and returns once it is active.
+ * @param force whether it may break the quorum; otherwise that throws {@link QuorumAtRiskException}
+ */
+    public Fault add(FaultSpec spec, boolean force) throws InterruptedException {
+        return add(spec, force, UnaryOperator.identity());
+    }
+
+    /**
+ * Injects a fault that is not listed, and is healed only when named.
+ */
+    public void addHidden(FaultSpec spec) throws InterruptedException {
+        var _ = add(spec, true, Fault::hide);
+    }
+
+    private Fault add(FaultSpec spec, boolean force, UnaryOperator<Fault> modifier)
+            throws InterruptedException {
+        new SupportedFaults(lab).require(spec);
+        try (var _ = FaultLock.acquire(lab)) {
+            end(it -> it.isDueAt(FaultStore.now()) || processes.isUndone(it));
+            var preflight = new FaultPreflight(lab, store.effective());
+            int id = store.read().lastId() + 1;
+            var fault = modifier.apply(preflight.resolver(spec).fault(spec, id, FaultStore.now()));
+            if (!force && !spec.isForced()) {
+                preflight.checkQuorum(fault);
+            }
+            inject(fault);
+            if (fault.kind() == FaultKind.RESTART) {
+                requireHealed(end(fault::equals));
+            } else if (fault.until() != Fault.FOREVER) {
+                var timed = fault.startingAt(FaultStore.now()); // injecting may have taken seconds
+                store.change(all -> all.map(it -> it.id() == id ? timed : it));
+                return timed;
+            }
+            return fault;
+        }
+    }
+
+    private void inject(Fault fault) throws InterruptedException {
+        own.add(fault.id());
+        long version = store.change(all -> Stream.concat(all, Stream.of(fault)));
+        try {
+            if (fault.until() != Fault.FOREVER) {
+                lab.faultDaemon().ensureRunning();
+            }
+            awaitDaemon(version);
+            processes.inject(fault);
+        } catch (LabException | UncheckedIOException e) {
+            if (!Thread.currentThread().isInterrupted()) {
+                rollBack(fault);
+            }
+            throw e;
+        }
+    }
+
+    /**
+ * Removes a fault that the daemon could not apply; other partly applied faults stay until healed.
+ */
+    private void rollBack(Fault fault) {
+        if (fault.kind().needsDaemon()) {
+            store.change(all -> all.filter(it -> it.id() != fault.id()));
+        }
+    }
+
+    /**
+     * Heals these faults and returns them when their nodes run again.
+     *
+     * @throws LabException when one of them could not be healed; it stays listed
+     */
+    public List<Fault> heal(Predicate<Fault> which) throws InterruptedException {
+        try (var _ = FaultLock.acquire(lab)) {
+            var ended = end(which.or(it -> it.isDueAt(FaultStore.now())));
+            requireHealed(ended.stream().filter(it -> which.test(it.fault())).toList());
+            return ended.stream()
+                    .filter(it -> it.failure().isEmpty())
+                    .map(HealResult::fault)
+                    .toList();
+        }
+    }
+
+    /**
+ * Heals the expired faults. One that cannot be healed stays listed with the reason.
+ */
+    public void healExpired() throws InterruptedException {
+        heal(_ -> false);
+    }
+
+    /**
+ * Heals the faults that this instance injected, even partly.
+ */
+    public void healOwn() throws InterruptedException {
+        heal(it -> own.contains(it.id()));
+    }
+
+    private record HealResult(Fault fault, Optional<LabException> failure) {}
+
+    private static void requireHealed(List<HealResult> results) {
+        for (var result : results) {
+            if (result.failure().isPresent()) {
+                var cause = result.failure().get();
+                throw new LabException(
+                        cause.kind(),
+                        "fault %d (%s) is not healed: %s%n`labctl fault heal --all` tries again."
+                                .formatted(
+                                        result.fault().id(),
+                                        result.fault().words(),
+                                        cause.getMessage()),
+                        cause);
+            }
+        }
+    }
+
+    /** Earlier failures are tried again too, since the faults that end may have caused them. */
+    private List<HealResult> end(Predicate<Fault> which) throws InterruptedException {
+        var listed = store.read().faults();
+        if (listed.stream().noneMatch(which)) {
+            return List.of();
+        }
+        var ended = listed.stream().filter(which.or(Fault::hasHealError)).toList();
+        // Replacing a node that the user has repaired would wipe it again.
+        var open = ended.stream().filter(it -> !it.hasHealError() || !processes.isUndone(it)).toList();
+        awaitDaemon(
+                store.change(
+                        all ->
+                                all.filter(it -> open.contains(it) || !ended.contains(it))
+                                        .map(it -> open.contains(it) ? it.expired() : it)));
+        var failures = processes.undo(open, store.effective());
+        var results =
+                ended.stream()
+                        .map(it -> new HealResult(it, Optional.ofNullable(failures.get(it))))
+                        .toList();
+        store.change(all -> all.flatMap(it -> afterHealing(it, results).stream()));
+        return results;
+    }
+
+    private static Optional<Fault> afterHealing(Fault fault, List<HealResult> results) {
+        for (var result : results) {
+            if (result.fault().id() == fault.id()) {
+                return result.failure()
+                        .map(it -> fault.withHealError(String.valueOf(it.getMessage())));
+            }
+        }
+        return Optional.of(fault);
+    }
+
+    private void awaitDaemon(long version) throws InterruptedException {
+        if (store.read().faults().stream().noneMatch(it -> it.kind().needsDaemon())) {
+            return;
+        }
+        lab.faultDaemon().ensureRunning();
+        var done = new FaultStore.Ack(version, "");
+        var deadline = Deadline.in(lab.driver().requestTimeout().multipliedBy(10), lab.time());
+        if (deadline.await(POLL_INTERVAL, () -> store.ack().edition() == version)
+                && lab.driver() instanceof MachineDriver) {
+            deadline = Deadline.in(MACHINE_RETRY_TIMEOUT, lab.time());
+        }
+        if (!deadline.await(POLL_INTERVAL, () -> store.ack().equals(done))) {
+            var problem = store.ack().problem();
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
+                    problem.isEmpty()
+                            ? "the lab's fault daemon does not respond: see " + lab.faultDaemon().log()
+                            : problem);
+        }
+    }
+}

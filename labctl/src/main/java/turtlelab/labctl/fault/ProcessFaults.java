@@ -1,0 +1,194 @@
+package turtlelab.labctl.fault;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.base.InParallel;
+import turtlelab.join.hardship.LabSocket;
+import turtlelab.labctl.fault.kind.EffectiveFaults;
+import turtlelab.labctl.fault.kind.Fault;
+import turtlelab.labctl.fault.kind.FaultKind;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.Signal;
+import turtlelab.labctl.lab.action.ReplaceAction;
+import turtlelab.labctl.lab.action.StartAction;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * The one-time actions on processes and files when a fault is injected and when it is healed.
+ */
+record ProcessFaults(LiveLab lab, ProgressReporter progress) {
+
+    /**
+ * A node whose disk has just failed takes a moment to exit.
+ */
+    private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(1);
+
+    void inject(Fault fault) throws InterruptedException {
+        var effect = fault.kind().effect();
+        var nodes = fault.nodes().stream().map(lab.lab()::node).toList();
+        if (fault.kind() == FaultKind.POWER_LOSS) {
+            InParallel.forEach(nodes, this::dropUnsyncedWrites);
+        }
+        if (effect == FaultKind.Effect.TERMINATE || effect == FaultKind.Effect.DAMAGE) {
+            InParallel.forEach(
+                    nodes, node -> lab.signal(node, Signal.KILL)); // all at the same time
+            for (var node : nodes) {
+                new KillFault(lab, node).inject();
+                damage(fault.kind(), node);
+            }
+        } else if (fault.kind() == FaultKind.PAUSE) {
+            for (var node : nodes) {
+                new PauseFault(lab, node).inject();
+            }
+        }
+    }
+
+    private void dropUnsyncedWrites(NodeSpec node) {
+        if (lab.signal(node, Signal.CONT)) { // a paused node could not respond
+            new NodeControlClient(lab, node).send(LabSocket.POWER_LOSS);
+            lab.signal(node, Signal.KILL);
+        }
+    }
+
+    private void damage(FaultKind kind, NodeSpec node) {
+        var data = lab.driver().location(node).data();
+        try {
+            switch (kind) {
+                case WIPE ->
+                        lab.driver()
+                                .shell(node)
+                                .expect(ShellCommand.of("rm", "-rf", data.resolve("member").toString()));
+                case FLIP_BYTE -> new WalCorruptor(data).flipByte();
+                case CUT_TAIL -> new WalCorruptor(data).cutTail();
+                default -> {}
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+     * Brings back the nodes of these faults, except those that a remaining fault keeps down.
+     *
+     * @return the faults that are not healed, each with the reason
+     */
+    Map<Fault, LabException> undo(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
+        var failures = new HashMap<Fault, LabException>();
+        try {
+            resumeOrRestart(ended, rest);
+        } catch (LabException e) {
+            record(
+                    e,
+                    ended.stream().filter(it -> stops(it.kind()) && !damages(it.kind())).toList(),
+                    failures);
+        }
+        var damage = ended.stream().filter(it -> damages(it.kind())).toList();
+        try {
+            replace(releasedNodes(damage, rest, ProcessFaults::damages), rest);
+        } catch (LabException e) {
+            record(e, damage, failures);
+        }
+        return failures;
+    }
+
+    private static void record(
+            LabException failure, List<Fault> faults, Map<Fault, LabException> failures) {
+        if (Thread.currentThread().isInterrupted()) {
+            throw failure; // they stay due, and the next caller continues
+        }
+        faults.forEach(it -> failures.put(it, failure));
+    }
+
+    private void resumeOrRestart(List<Fault> ended, EffectiveFaults rest) throws InterruptedException {
+        for (var node : releasedNodes(ended, rest, it -> it.effect() == FaultKind.Effect.SUSPEND)) {
+            new PauseFault(lab, node).heal();
+        }
+        var dead = new ArrayList<>(releasedNodes(ended, rest, FaultKind::isFatal));
+        dead.removeAll(releasedNodes(ended, rest, ProcessFaults::damages));
+        Deadline.in(EXIT_TIMEOUT, lab.time())
+                .await(
+                        Duration.ofMillis(50),
+                        () -> dead.stream().allMatch(it -> lab.process(it).isEmpty()));
+        dead.removeIf(node -> lab.process(node).isPresent());
+        if (!rest.linkFaults().isEmpty()) {
+            InParallel.forEach(dead, lab::launch); // link faults may keep them unhealthy
+        } else if (!dead.isEmpty()) {
+            new StartAction(lab, progress, timeout()).run(dead);
+        }
+    }
+
+    /**
+ * A node that lost its votes or log entries must not vote, so it rejoins as a new member.
+ */
+    private void replace(List<NodeSpec> nodes, EffectiveFaults rest) throws InterruptedException {
+        for (var node : nodes) {
+            for (var other : rest.faults()) {
+                if (other.touches(node.name()) && (stops(other.kind()) || rest.cutsLinks(other))) {
+                    throw new LabException(
+                            LabException.Kind.REFUSED,
+                            "%s will be replaced when fault %d is healed"
+                                    .formatted(node.name(), other.id()));
+                }
+            }
+        }
+        new ReplaceAction(lab, progress, timeout()).run(nodes);
+    }
+
+    /** Whether the user has ended it by `start`, `resume` or, after a failed heal, `replace`. */
+    boolean isUndone(Fault fault) {
+        if (fault.hasHealError()) {
+            return lab.lab().nodes().stream()
+                    .filter(it -> fault.nodes().contains(it.name()))
+                    .allMatch(this::isHealthyVoter);
+        }
+        var daemons =
+                lab.lab().nodes().stream()
+                        .filter(it -> fault.nodes().contains(it.name()))
+                        .map(lab::process);
+        return switch (fault.kind()) {
+            case KILL, POWER_LOSS -> daemons.allMatch(Optional::isPresent);
+            case PAUSE -> daemons.allMatch(it -> it.isPresent() && !it.get().paused());
+            default -> false;
+        };
+    }
+
+    private boolean isHealthyVoter(NodeSpec node) {
+        var client = lab.client(node);
+        return client.health().toOptional().isPresent()
+                && client.status().toOptional().filter(it -> !it.isLearner()).isPresent();
+    }
+
+    private static boolean stops(FaultKind kind) {
+        return kind.isFatal() || kind == FaultKind.PAUSE;
+    }
+
+    private static boolean damages(FaultKind kind) {
+        return kind.effect() == FaultKind.Effect.DAMAGE;
+    }
+
+    private Duration timeout() {
+        return lab.driver().requestTimeout().multipliedBy(30);
+    }
+
+    private List<NodeSpec> releasedNodes(List<Fault> ended, EffectiveFaults rest, Predicate<FaultKind> kinds) {
+        var held = rest.nodes(kinds);
+        var names =
+                ended.stream()
+                        .filter(it -> kinds.test(it.kind()))
+                        .flatMap(it -> it.nodes().stream())
+                        .filter(it -> !held.contains(it))
+                        .toList();
+        return lab.lab().nodes().stream().filter(it -> names.contains(it.name())).toList();
+    }
+}

@@ -1,0 +1,80 @@
+package turtlelab.labctl.incident;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.TreeMap;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.labctl.incident.plot.IncidentScenario;
+import turtlelab.labctl.incident.plot.IncidentContext;
+import turtlelab.labctl.incident.shop.OrderLog;
+import turtlelab.labctl.incident.shop.ShopOrder;
+import turtlelab.labctl.lab.look.LabStatus;
+import turtlelab.labctl.lab.look.NodeReport;
+
+/**
+ * The result of checking whether an incident is repaired.
+ * @param problem the first service problem, as a sentence that does not reveal the cause
+ * @param lost acknowledged orders missing on a healthy node; checked only if there is no other problem
+ */
+public record RepairCheck(Optional<String> problem, List<ShopOrder> lost) {
+    private static final int MIN_VOTERS = 3;
+
+    static RepairCheck failed(String problem) {
+        return new RepairCheck(Optional.of(problem), List.of());
+    }
+
+    static RepairCheck of(IncidentScenario scenario, IncidentContext context) throws InterruptedException {
+        var status = LabStatus.settled(context.lab());
+        var healthy =
+                status.reports().stream()
+                        .filter(NodeReport::isHealthy)
+                        .map(NodeReport::node)
+                        .toList();
+        if (healthy.stream().noneMatch(it -> context.store(it).put("shop/open", "yes"))) {
+            return failed("Service is not back: no turtle acknowledges a write.");
+        }
+        var problem = scenario.unrepaired(context).or(() -> redundancyProblem(context, status, healthy));
+        return problem.isPresent() ? failed(problem.get()) : ofOrders(context, healthy);
+    }
+
+    private static Optional<String> redundancyProblem(IncidentContext context, LabStatus status, List<NodeSpec> healthy) {
+        var client = context.lab().client(healthy.getFirst());
+        int members = client.members().toOptional().map(List::size).orElse(0);
+        int learners = client.learners().toOptional().map(List::size).orElse(0);
+        if (!status.allMembersHealthy() || healthy.size() < members) {
+            return Optional.of("Writes are acknowledged, but not every member is healthy.");
+        }
+        return members - learners < MIN_VOTERS
+                ? Optional.of(
+                        "Writes are acknowledged, but it takes three voters to tolerate a failure.")
+                : Optional.empty();
+    }
+
+    private static RepairCheck ofOrders(IncidentContext context, List<NodeSpec> healthy) {
+        var acknowledged = new OrderLog(context.shopDir()).orders();
+        var lost = new TreeMap<Integer, ShopOrder>();
+        for (var node : healthy) {
+            var missing = context.store(node).missing(acknowledged);
+            if (missing.isEmpty()) {
+                return failed("Service is not back: %s serves no read.".formatted(node.name()));
+            }
+            missing.get().forEach(it -> lost.put(it.number(), it));
+        }
+        return new RepairCheck(Optional.empty(), List.copyOf(lost.values()));
+    }
+
+    public boolean isPassed() {
+        return problem.isEmpty() && lost.isEmpty();
+    }
+
+    /**
+ * The failure message of a check that did not pass.
+ */
+    String message(Path orderLog) {
+        return problem.orElseGet(
+                () ->
+                        "Service is back, but lacks %d of the writes acknowledged in %s, first %s."
+                                .formatted(lost.size(), orderLog, lost.getFirst().key()));
+    }
+}

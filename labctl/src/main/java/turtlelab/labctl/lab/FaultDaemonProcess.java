@@ -1,0 +1,186 @@
+package turtlelab.labctl.lab;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.local.DetachedProcess;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.motion.LabClock;
+import turtlelab.join.motion.ClockSpeed;
+import turtlelab.labctl.lab.background.ChildJvm;
+
+/**
+ * A handle to the process and directory of a lab's fault daemon, which relays links and maintains faults while no labctl runs.
+ */
+public final class FaultDaemonProcess {
+
+    private static final String MAIN = "turtlelab.labctl.warden.FaultDaemon";
+    private static final String RELAY_KEY = "relay";
+    private static final int PROBE_TIMEOUT_MILLIS = 200;
+
+    private final LabFolder folder;
+
+    public FaultDaemonProcess(LabFolder folder) {
+        this.folder = folder;
+    }
+
+    /**
+ * The daemon's directory, whose name cannot collide with a node's.
+ */
+    public Path path() {
+        return folder.path().resolve("warden.d");
+    }
+
+    public Path log() {
+        return path().resolve("warden.log");
+    }
+
+    /**
+ * The clock that the nodes follow. While the fault daemon runs, only it sets the clock.
+ */
+    public LabClock clock() {
+        try {
+            return LabClock.open(clockFile(), Clock.SYSTEM);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+ * The current speed of the lab's clock.
+ */
+    public ClockSpeed pace() {
+        return LabClock.speedIn(clockFile(), Clock.SYSTEM);
+    }
+
+    /**
+     * Throws a {@link LabException} in a slowed lab.
+     *
+     * @param why what is not possible then, as a clause
+     */
+    public void requireFullSpeed(String why) {
+        if (pace() != ClockSpeed.FULL) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
+                    "the time of this lab is slowed, so %s: run `labctl time normal` first"
+                            .formatted(why));
+        }
+    }
+
+    private Path clockFile() {
+        return path().resolve("clock");
+    }
+
+    /**
+ * Sets the relay mode for nodes that start from now on.
+ */
+    public void setRelayMode(RelayMode wanted) {
+        folder.save(RELAY_KEY, wanted.name());
+    }
+
+    /**
+ * The configured relay mode, if any.
+ */
+    public Optional<RelayMode> relayMode() {
+        return folder.saved(RELAY_KEY).map(RelayMode::valueOf);
+    }
+
+    /**
+ * The relay mode that the node was last started with.
+ */
+    public RelayMode relayModeOf(NodeSpec node) {
+        return folder.saved(RELAY_KEY + "." + node.name()).map(RelayMode::valueOf).orElse(RelayMode.NONE);
+    }
+
+    /**
+ * Records that a node is about to start; returns the environment that puts it behind the relay.
+ */
+    Map<String, String> prepareLaunch(NodeSpec node, NodeConf conf, String address, Ports ports) {
+        var wanted = relayMode().orElse(RelayMode.NONE);
+        var changes = wanted.changes(conf, address, ports);
+        // A node with hand-edited listen addresses is not relayed.
+        var relayMode = changes.size() == wanted.of(ports).size() ? wanted : RelayMode.NONE;
+        if (relayMode != relayModeOf(node)) {
+            folder.save(RELAY_KEY + "." + node.name(), relayMode.name());
+        }
+        var environment = new HashMap<String, String>();
+        if (relayMode != RelayMode.NONE) {
+            ensureRunning();
+            environment.putAll(changes);
+        }
+        if (Files.exists(clockFile())) { // also without the relay: no node may outrun its leader
+            environment.put(LabClock.VARIABLE, clockFile().toString());
+        }
+        return environment;
+    }
+
+    /** Whether the node's peers would be refused because the relay has not opened its port yet. */
+    public boolean isRelayPortClosed(NodeSpec node, String address, Ports ports) {
+        if (relayModeOf(node) == RelayMode.NONE) {
+            return false;
+        }
+        try (var probe = new Socket()) {
+            probe.connect(new InetSocketAddress(address, ports.peer()), PROBE_TIMEOUT_MILLIS);
+            return false;
+        } catch (IOException e) { // a timeout is caused by a fault
+            return e instanceof ConnectException;
+        }
+    }
+
+    public boolean isRunning() {
+        return daemon().process().isPresent();
+    }
+
+    /**
+ * Whether the fault daemon was started and has died.
+ */
+    public boolean hasDied() {
+        return Files.exists(log()) && !isRunning();
+    }
+
+    /**
+ * Starts the fault daemon unless it is running; a new one resets the clock to normal speed.
+ */
+    public synchronized void ensureRunning() {
+        try {
+            Files.createDirectories(path());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        if (!Files.exists(clockFile())) {
+            var _ = clock();
+        } else if (pace() != ClockSpeed.FULL && !isRunning()) {
+            clock().set(ClockSpeed.FULL, Duration.ZERO);
+        }
+        daemon().launch(List.of(), ChildJvm.command(MAIN, List.of()));
+    }
+
+    /**
+ * Kills the fault daemon and deletes all faults; their effects disappear with the nodes.
+ */
+    public void stop() throws InterruptedException {
+        daemon().process()
+                .flatMap(it -> ProcessHandle.of(it.pid()))
+                .ifPresent(ProcessHandle::destroyForcibly);
+        Deadline.in(Duration.ofSeconds(10), Clock.SYSTEM)
+                .await(Duration.ofMillis(10), () -> !isRunning());
+        FileTree.remove(path());
+    }
+
+    private DetachedProcess daemon() {
+        return new DetachedProcess(path(), log());
+    }
+}

@@ -1,0 +1,35 @@
+package turtlelab.labctl.lab;
+
+import java.util.List;
+import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.api.NodeSpec;
+
+/**
+ * The advertised client and peer URLs of a node.
+ */
+public record NodeUrls(String client, String peer) {
+
+    /**
+ * The URLs of a node of this lab on this driver.
+ */
+    public static NodeUrls of(Lab lab, Driver driver, NodeSpec node) {
+        var address = driver.location(node).address();
+        return new NodeUrls(
+                lab.url(address + ":" + lab.ports().client()),
+                lab.url(address + ":" + lab.ports().peer()));
+    }
+
+    /**
+ * Translates an advertised URL to the one reachable from this host. They differ if ports are forwarded; an unknown URL is returned unchanged.
+ */
+    static String route(Lab lab, Driver driver, String advertised) {
+        for (var node : lab.nodes()) {
+            for (int port : List.of(lab.ports().client(), lab.ports().peer())) {
+                if (advertised.equals(lab.url(driver.location(node).address() + ":" + port))) {
+                    return lab.url(driver.endpoint(node, port));
+                }
+            }
+        }
+        return advertised;
+    }
+}

@@ -1,0 +1,189 @@
+package turtlelab.labctl.lab;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import turtlelab.drivers.api.NodeLocation;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.hardship.LabSocket;
+
+/**
+ * A locator of the daemons on this machine, which also builds their start commands.
+ */
+public final class ProgramLocator {
+
+    /**
+ * The path of turtled in a checkout, which also identifies a checkout.
+ */
+    private static final Path TURTLED = Path.of("node", "bin", "turtled");
+
+    private final Optional<Path> home;
+    private final List<Path> path;
+
+    /**
+     * Looks in these places.
+     *
+     * @param home the project's folder, if labctl runs from one
+     * @param path the folders of {@code PATH}
+     */
+    public ProgramLocator(Optional<Path> home, List<Path> path) {
+        this.home = home;
+        this.path = List.copyOf(path);
+    }
+
+    /** Looks in this labctl's checkout, on the {@code PATH}, then beside an installed labctl. */
+    public static ProgramLocator ofThisMachine(Map<String, String> environment) {
+        var folders = environment.getOrDefault("PATH", "/usr/local/bin:/usr/bin:/bin");
+        var path = Stream.of(folders.split(File.pathSeparator, -1)).map(Path::of);
+        var beside = installation().map(it -> it.resolveSibling("turtled/bin")).stream();
+        return new ProgramLocator(home(), Stream.concat(path, beside).toList());
+    }
+
+    /** The folder {@code usr/lib/labctl}, if labctl runs from a package or an unpacked archive. */
+    public static Optional<Path> installation() {
+        return Optional.of(Path.of(System.getProperty("java.class.path", "")).toAbsolutePath())
+                .filter(jar -> jar.endsWith("labctl/lib/labctl.jar"))
+                .map(jar -> jar.resolve("../..").normalize());
+    }
+
+    /** The project's folder, if labctl runs from one. */
+    public static Optional<Path> home() {
+        return home(System.getProperty("java.class.path", ""));
+    }
+
+    /**
+ * The checkout that contains these jars. A class's code source is unreliable: it may come from an AOT cache built elsewhere.
+ */
+    static Optional<Path> home(String classPath) {
+        return Stream.of(classPath.split(File.pathSeparator, -1))
+                .map(jar -> Path.of(jar).toAbsolutePath())
+                .flatMap(jar -> enclosingCheckout(jar).stream())
+                .findFirst();
+    }
+
+    private static Optional<Path> enclosingCheckout(Path jar) {
+        for (var folder = parent(jar); folder != null; folder = parent(folder)) {
+            if (Files.isExecutable(folder.resolve(TURTLED))) {
+                return Optional.of(folder);
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static @Nullable Path parent(Path path) {
+        return path.getParent();
+    }
+
+    /**
+ * The command that builds the daemon before its start; empty if none is needed.
+ */
+    public Optional<ShellCommand> preparation(Lab lab) {
+        var program = daemon(lab.engine());
+        return switch (lab.engine()) {
+            case TURTLED -> buildCommand(program);
+            case ETCD -> Optional.empty();
+        };
+    }
+
+    /**
+ * The command that builds this turtled; empty unless it runs from a checkout.
+ */
+    public static Optional<ShellCommand> buildCommand(Path turtled) {
+        var build = ShellCommand.of(turtled.toString()).with(Map.of("TURTLE_BUILD", "only"));
+        try {
+            return turtled.toRealPath().endsWith(TURTLED) ? Optional.of(build) : Optional.empty();
+        } catch (IOException _) { // missing; the start will report it
+            return Optional.empty();
+        }
+    }
+
+    /** The command that starts a node's daemon. */
+    public ShellCommand daemon(Lab lab, NodeLocation location, NodeConf conf) {
+        var program = daemon(lab.engine()).toString();
+        return switch (lab.engine()) {
+            case TURTLED ->
+                    ShellCommand.of(program, "--env-file", location.conf().toString())
+                            .with(environment(lab));
+            case ETCD -> ShellCommand.of(program).with(conf.forEtcd().settings());
+        };
+    }
+
+    /**
+ * The start command on machines that have the daemon installed and configured.
+ * @throws LabException if the lab's engine is not the installed one
+ */
+    static ShellCommand installed(Lab lab) {
+        if (lab.engine() != Engine.TURTLED) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    ("engine %s: the nodes of the driver %s have only turtled installed; use --engine turtled, or --driver local")
+                            .formatted(lab.engine(), lab.driver()));
+        }
+        return ShellCommand.of("turtled").with(environment(lab));
+    }
+
+    private static Map<String, String> environment(Lab lab) {
+        return Map.of("TURTLED_HEAP", lab.heap(), LabSocket.VARIABLE, "on");
+    }
+
+    /**
+     * The daemon's program.
+     *
+     * @throws LabException when it is not on this machine
+     */
+    public Path daemon(Engine engine) {
+        return switch (engine) {
+            case TURTLED -> turtled();
+            case ETCD -> etcd();
+        };
+    }
+
+    /** The program of turtled, if it is on this machine. */
+    public Optional<Path> findTurtled() {
+        return home.map(folder -> folder.resolve(TURTLED))
+                .filter(Files::isExecutable)
+                .or(() -> onPath("turtled"));
+    }
+
+    private Path turtled() {
+        return findTurtled()
+                .orElseThrow(
+                        () ->
+                                missing(
+                                        "no turtled on the PATH: install the package turtled, or"
+                                                + " run labctl from the project's folder"));
+    }
+
+    private Path etcd() {
+        return onPath("etcd")
+                .orElseThrow(
+                        () ->
+                                missing(
+                                        "engine etcd, but no etcd on the PATH:"
+                                                + " apt install etcd-server, or --engine turtled"));
+    }
+
+    /** The project's folder, if these are its programs. */
+    public Optional<Path> project() {
+        return home;
+    }
+
+    /** The program of this name on the {@code PATH}. */
+    public Optional<Path> onPath(String program) {
+        return path.stream()
+                .map(folder -> folder.resolve(program))
+                .filter(Files::isExecutable)
+                .findFirst();
+    }
+
+    private static LabException missing(String message) {
+        return new LabException(LabException.Kind.CONFIGURATION, message);
+    }
+}

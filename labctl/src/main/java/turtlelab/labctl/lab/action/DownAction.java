@@ -1,0 +1,59 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.List;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.join.base.InParallel;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * An idempotent action that stops every node and removes everything that {@link UpAction} created.
+ */
+public final class DownAction {
+
+    private final LiveLab lab;
+    private final ProgressReporter progress;
+    private final Duration timeout;
+
+    /**
+ * Creates the action; daemons that do not exit within the timeout are killed.
+ */
+    public DownAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
+        this.lab = lab;
+        this.progress = progress;
+        this.timeout = timeout;
+    }
+
+    /** Takes the whole lab down. */
+    public void run() throws InterruptedException {
+        lab.faultDaemon().stop(); // first, or it might start what is stopped here
+        new StopAction(lab, progress, timeout).runOrKill(reachableNodes());
+        if (lab.driver().reservesAddresses()) {
+            progress.note("removing the machines and waiting until they are gone");
+        }
+        lab.destroy(lab.lab().nodes());
+        lab.lab().nodes().forEach(node -> progress.stage(node.name(), "removed"));
+        lab.folder().clear();
+    }
+
+    /**
+ * The nodes with reachable machines; the other daemons are destroyed with their machines.
+ */
+    private List<NodeSpec> reachableNodes() throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        var reachable = InParallel.map(nodes, this::reachable);
+        return nodes.stream().filter(node -> reachable.get(nodes.indexOf(node))).toList();
+    }
+
+    private boolean reachable(NodeSpec node) {
+        try {
+            var _ = lab.process(node);
+            return true;
+        } catch (MachineLostException _) {
+            progress.stage(node.name(), "unreachable");
+            return false;
+        }
+    }
+}

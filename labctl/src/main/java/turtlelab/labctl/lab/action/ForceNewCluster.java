@@ -1,0 +1,62 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.CtrlCHandler;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.NodeConf;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * An action that starts a survivor with {@code --force-new-cluster} and then removes the flag from its settings, since it would split the cluster at a later start.
+ */
+public record ForceNewCluster(LiveLab lab, ProgressReporter progress, Duration timeout) {
+    private static final String FLAG = "ETCD_FORCE_NEW_CLUSTER";
+
+    /**
+ * Starts the single node and waits until it is healthy.
+ * @throws LabException if several nodes are given, or a node of the lab is still running
+ */
+    public void run(List<NodeSpec> nodes) throws InterruptedException {
+        if (nodes.size() != 1) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "--force-new-cluster is for one node: name the one with the newest data");
+        }
+        checkNoneRuns();
+        var node = nodes.getFirst();
+        var original = lab.conf(node);
+        var forced = new LinkedHashMap<>(original.settings());
+        forced.put(FLAG, "true");
+        write(node, new NodeConf(forced));
+        try (var _ = CtrlCHandler.interruptsThisThread(() -> {})) {
+            try {
+                lab.launch(node);
+                new HealthWaiter(lab, progress, timeout).await(nodes);
+            } finally {
+                write(node, original);
+            }
+        }
+    }
+
+    private void checkNoneRuns() {
+        var running =
+                lab.lab().nodes().stream()
+                        .filter(it -> lab.process(it).isPresent())
+                        .map(NodeSpec::name)
+                        .toList();
+        if (!running.isEmpty()) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
+                    "a new cluster is forced only while no node runs: `labctl stop %s` first"
+                            .formatted(String.join(" ", running)));
+        }
+    }
+
+    private void write(NodeSpec node, NodeConf conf) {
+        lab.driver().shell(node).write(lab.driver().location(node).conf(), conf.render());
+    }
+}

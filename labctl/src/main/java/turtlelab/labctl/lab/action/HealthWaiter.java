@@ -1,0 +1,216 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.motion.ClockSpeed;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.look.NodeHealth;
+import turtlelab.labctl.lab.look.LabStatus;
+import turtlelab.labctl.lab.look.LabMembership;
+import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * A poller that waits until nodes are healthy. A healthy node has served a linearizable read and published its name. Two healthy rounds are required, so that every node knows all names. It fails at the deadline, or at once when a daemon dies.
+ */
+public final class HealthWaiter {
+
+    private static final Duration MIN_INTERVAL = Duration.ofMillis(100);
+    private static final Duration MAX_INTERVAL = Duration.ofSeconds(2);
+    private static final int ROUNDS = 2;
+    private static final String SLOWED =
+            "time is slowed, so labctl does not wait for a leader: see `labctl time`";
+    private static final int LOG_LINES = 15;
+    private static final Set<NodeHealth> EXITED =
+            Set.of(NodeHealth.STOPPED, NodeHealth.UNPROVISIONED, NodeHealth.REMOVED);
+    private static final Set<NodeHealth> RESPONDING = Set.of(NodeHealth.HEALTHY, NodeHealth.UNHEALTHY);
+
+    private final LiveLab lab;
+    private final ProgressReporter progress;
+    private final Duration timeout;
+
+    public HealthWaiter(LiveLab lab, ProgressReporter progress, Duration timeout) {
+        this.lab = lab;
+        this.progress = progress;
+        this.timeout = timeout;
+    }
+
+    /**
+ * Waits for these launched nodes. A node that exits because it is not a member is reported with the fix, and the wait continues for the others.
+ * @throws LabException if one dies or they are not healthy in time, with the reason and the log locations
+ */
+    public void await(List<NodeSpec> nodes) throws InterruptedException {
+        var deadline = Deadline.in(timeout, lab.time());
+        var awaited = nodes;
+        int rounds = 0;
+        while (rounds < ROUNDS) {
+            long start = lab.time().nanos();
+            var probe = probe(awaited);
+            probe.reports().forEach(this::showProgress);
+            awaited = running(probe);
+            if (probe.allHealthy()) {
+                rounds++;
+                continue;
+            }
+            if (isSlowed(probe)) {
+                progress.note(SLOWED);
+                break;
+            }
+            rounds = 0;
+            if (deadline.isOver()) {
+                throw timedOut(probe);
+            }
+            lab.time().pause(pollInterval(lab.time().since(start), lab.driver().reservesAddresses()));
+        }
+        for (var node : awaited) {
+            awaitRelay(node);
+        }
+    }
+
+    /**
+ * Whether all nodes respond but time is slowed, so an election could take indefinitely long.
+ */
+    private boolean isSlowed(LabStatus probe) {
+        return probe.reports().stream().allMatch(it -> RESPONDING.contains(it.health()))
+                && lab.faultDaemon().pace() != ClockSpeed.FULL;
+    }
+
+    /**
+ * A single node is healthy without the relay, but a joining etcd gives up on the first refused connection.
+ */
+    private void awaitRelay(NodeSpec node) throws InterruptedException {
+        var address = lab.driver().location(node).address();
+        BooleanSupplier isOver =
+                () ->
+                        !lab.faultDaemon().isRelayPortClosed(node, address, lab.lab().ports())
+                                || lab.process(node).isEmpty();
+        if (!Deadline.in(timeout, lab.time()).await(MIN_INTERVAL, isOver)) {
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
+                    "the relay did not open the peer port of %s: see %s"
+                            .formatted(node.name(), lab.faultDaemon().log()));
+        }
+    }
+
+    /**
+ * A probe over ssh takes CPU from starting daemons, so machines get a pause as long as the probe. Elsewhere a probe is slow only because the node held its response until it had a leader.
+ */
+    static Duration pollInterval(Duration probe, boolean atMachines) {
+        if (!atMachines || probe.compareTo(MIN_INTERVAL) < 0) {
+            return MIN_INTERVAL;
+        }
+        return probe.compareTo(MAX_INTERVAL) > 0 ? MAX_INTERVAL : probe;
+    }
+
+    /**
+ * If all report healthy, also checks their processes: another process may be responding on the address of a daemon that failed to bind it.
+ */
+    private LabStatus probe(List<NodeSpec> nodes) throws InterruptedException {
+        var reported = LabStatus.probeHealth(lab, nodes);
+        boolean certain = !reported.allHealthy() || lab.driver().reservesAddresses();
+        return certain ? reported : reported.withDaemons(lab);
+    }
+
+    private void showProgress(NodeReport report) {
+        var name = report.node().name();
+        switch (report.health()) {
+            case STOPPED, UNPROVISIONED, REMOVED -> progress.stage(name, "exited");
+            case HEALTHY -> progress.stage(name, "healthy");
+            case UNHEALTHY -> progress.stage(name, "waiting for a leader");
+            case CORRUPT ->
+                    throw new LabException(
+                            LabException.Kind.UNHEALTHY, name + " runs, but " + report.reason());
+            case UNREACHABLE -> progress.stage(name, "starting");
+            case PAUSED -> progress.stage(name, "paused");
+        }
+    }
+
+    /**
+ * The nodes that have not exited; an exit is tolerated only for non-members.
+ */
+    private List<NodeSpec> running(LabStatus probe) {
+        var running = new ArrayList<NodeSpec>();
+        var exited = new ArrayList<NodeSpec>();
+        for (var report : probe.reports()) {
+            (EXITED.contains(report.health()) ? exited : running).add(report.node());
+        }
+        for (var node : exited) {
+            var fix = LabMembership.nonMemberFix(lab, node);
+            if (fix.isEmpty() || running.isEmpty()) {
+                throw died(node);
+            }
+            progress.note("%s: %s".formatted(node.name(), fix.get()));
+        }
+        return running;
+    }
+
+    private LabException died(NodeSpec node) {
+        var log = log(node);
+        var lines =
+                lab.logSinceLaunch(node, LOG_LINES).stream()
+                        .map(line -> "  " + line)
+                        .collect(Collectors.joining(System.lineSeparator()));
+        return new LabException(
+                LabException.Kind.UNAVAILABLE,
+                "%s died right after its start (%s); its log, %s, ends:%n%s"
+                        .formatted(
+                                node.name(),
+                                LabMembership.nonMemberFix(lab, node).orElse("try `labctl doctor`"),
+                                log,
+                                lines.isEmpty() ? "  (no output since this start)" : lines));
+    }
+
+    private LabException timedOut(LabStatus probe) {
+        var why =
+                probe.reports().stream()
+                        .map(this::explain)
+                        .collect(Collectors.joining(System.lineSeparator()));
+        return new LabException(
+                LabException.Kind.UNHEALTHY,
+                ("the cluster is not healthy after %d s:%n%s%s%n"
+                                + "Try `labctl status`, `labctl doctor`.")
+                        .formatted(timeout.toSeconds(), quorumShortfall(probe), why));
+    }
+
+    /**
+ * Members outside the lab count towards quorum too, and labctl does not start them.
+ */
+    private String quorumShortfall(LabStatus probe) {
+        var responding =
+                probe.reports().stream()
+                        .filter(it -> RESPONDING.contains(it.health()))
+                        .map(NodeReport::node)
+                        .toList();
+        return responding.stream()
+                .flatMap(node -> LabMembership.fetch(lab, node).stream())
+                .findFirst()
+                .flatMap(known -> known.quorumShortfall(responding))
+                .map("  %s%n"::formatted)
+                .orElse("");
+    }
+
+    private String explain(NodeReport report) {
+        var node = report.node();
+        return report.isHealthy()
+                ? "  %s: healthy".formatted(node.name())
+                : "  %s: %s; its log: %s"
+                        .formatted(
+                                node.name(),
+                                LabMembership.nonMemberFix(lab, node).orElse(report.reason()),
+                                log(node));
+    }
+
+    private String log(NodeSpec node) {
+        return lab.driver() instanceof MachineDriver
+                ? "`labctl logs %s`".formatted(node.name())
+                : lab.driver().location(node).log().toString();
+    }
+}

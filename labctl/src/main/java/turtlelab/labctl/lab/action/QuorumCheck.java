@@ -1,0 +1,66 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.join.base.Deadline;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.look.LabMembership;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * A check of whether the started nodes can elect a leader. It counts the cluster's members, not the lab's nodes: after {@code --force-new-cluster} there is only one.
+ */
+record QuorumCheck(LiveLab lab, ProgressReporter progress) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    /**
+ * Gets the membership from the first running node that responds, and reports a missing quorum.
+ * @param launched the nodes just started, which may die immediately
+ * @return whether to wait, either for a leader or for the diagnosis of a dead node
+ */
+    boolean isWorthWaiting(List<NodeSpec> launched, List<NodeSpec> running)
+            throws InterruptedException {
+        if (running.size() == lab.lab().nodes().size()) {
+            return true;
+        }
+        var shortage =
+                membership(launched, running)
+                        .map(it -> it.quorumShortfall(running))
+                        .orElseGet(() -> byNodes(running));
+        if (shortage.isEmpty() || anyDied(launched)) {
+            return true;
+        }
+        progress.note(shortage.get() + ": start more for a leader to be elected");
+        return false;
+    }
+
+    private Optional<String> byNodes(List<NodeSpec> running) {
+        return LabMembership.quorumShortfall(running.size(), lab.lab().nodes().size());
+    }
+
+    private Optional<LabMembership> membership(List<NodeSpec> launched, List<NodeSpec> running)
+            throws InterruptedException {
+        var known = new AtomicReference<Optional<LabMembership>>(Optional.empty());
+        Deadline.in(TIMEOUT, lab.time())
+                .await(
+                        POLL_INTERVAL,
+                        () -> {
+                            known.set(firstResponse(running));
+                            return known.get().isPresent() || anyDied(launched);
+                        });
+        return known.get();
+    }
+
+    private Optional<LabMembership> firstResponse(List<NodeSpec> running) {
+        return running.stream().flatMap(node -> LabMembership.fetch(lab, node).stream()).findFirst();
+    }
+
+    private boolean anyDied(List<NodeSpec> launched) {
+        return launched.stream().anyMatch(node -> lab.process(node).isEmpty());
+    }
+}

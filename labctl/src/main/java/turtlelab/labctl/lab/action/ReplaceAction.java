@@ -1,0 +1,175 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.List;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.quorum.QuorumGuard;
+import turtlelab.join.quorum.QuorumVerdict;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.look.LabStatus;
+import turtlelab.labctl.lab.look.LabMembership;
+import turtlelab.labctl.lab.look.NodeReport;
+import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * An action that replaces a node: it removes the member, wipes its data, adds it as a learner and promotes it once it has caught up. The node may be running, dead or without its disk. Repeating it resumes an interrupted replacement.
+ */
+public final class ReplaceAction {
+
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    /**
+ * The member ID of an alarm that names no member.
+ */
+    private static final String NO_MEMBER = "0";
+
+    private final LiveLab lab;
+    private final ProgressReporter progress;
+    private final Duration timeout;
+
+    /**
+ * Creates the action.
+ * @param timeout timeout for the start and for catching up
+ */
+    public ReplaceAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
+        this.lab = lab;
+        this.progress = progress;
+        this.timeout = timeout;
+    }
+
+    /**
+     * Replaces the node.
+     *
+     * @throws LabException when that could cost the quorum, the cluster refuses, or the node does not
+     *     come back
+     */
+    public void run(NodeSpec node) throws InterruptedException {
+        requireFullSpeed(node);
+        var status = LabStatus.settled(lab);
+        new LabPreflight(lab).checkIdle(List.of(node)); // before the member is removed
+        var changer = new MembershipChanger(lab, lab.client(contactNode(status, node)), true);
+        remove(changer, status, node);
+        try {
+            stop(node);
+            var learner = changer.add(node);
+            progress.stage(node.name(), "learner added");
+            rejoin(node, changer.initialCluster(node));
+            changer.promote(learner, timeout);
+            progress.stage(node.name(), "promoted to voter");
+            new HealthWaiter(lab, progress, timeout).await(members(status, node));
+        } catch (LabException e) {
+            throw new LabException(
+                    e.kind(),
+                    "%s%n`labctl replace %s` resumes from here."
+                            .formatted(e.getMessage(), node.name()),
+                    e);
+        }
+    }
+
+    /**
+ * Replaces several nodes. All are removed first, since a cluster accepts no new member while another is down.
+ */
+    public void run(List<NodeSpec> nodes) throws InterruptedException {
+        nodes.forEach(this::requireFullSpeed);
+        for (var node : nodes.stream().skip(1).toList()) {
+            var status = LabStatus.settled(lab);
+            remove(new MembershipChanger(lab, lab.client(contactNode(status, node)), true), status, node);
+        }
+        for (var node : nodes) {
+            run(node);
+        }
+    }
+
+    private void requireFullSpeed(NodeSpec node) {
+        lab.faultDaemon().requireFullSpeed("`labctl replace " + node.name() + "` would time out");
+    }
+
+    /**
+ * Another active member, preferably the leader.
+ */
+    private static NodeSpec contactNode(LabStatus status, NodeSpec node) {
+        return status.leader().stream()
+                .filter(report -> !report.node().equals(node))
+                .findFirst()
+                .or(() -> others(status, node).stream().filter(NodeReport::isActive).findFirst())
+                .orElseThrow(
+                        () ->
+                                new LabException(
+                                        LabException.Kind.REFUSED,
+                                        ("no other member of the cluster is there to take %s's data"
+                                             + " from: see `labctl status`, and start the others"
+                                             + " with `labctl up`")
+                                                .formatted(node.name())))
+                .node();
+    }
+
+    private static List<NodeReport> others(LabStatus status, NodeSpec node) {
+        return status.reports().stream().filter(report -> !report.node().equals(node)).toList();
+    }
+
+    /**
+ * Removes the member and disarms its corruption alarm.
+ */
+    private void remove(MembershipChanger changer, LabStatus status, NodeSpec node) throws InterruptedException {
+        var client = changer.client();
+        var membership = LabMembership.require(lab, contactNode(status, node));
+        var own = changer.member(lab.urls(node).peer());
+        if (own.isPresent()) {
+            var member = own.get();
+            if (membership.isVoter(node)) {
+                check(status, node, membership);
+            }
+            changer.remove(member);
+            progress.stage(node.name(), "member removed");
+            client.disarmCorrupt(member.id());
+        }
+        client.disarmCorrupt(NO_MEMBER);
+    }
+
+    private void check(LabStatus status, NodeSpec node, LabMembership membership) {
+        var up =
+                status.reports().stream()
+                        .filter(NodeReport::isActive)
+                        .map(NodeReport::node)
+                        .toList();
+        if (QuorumGuard.remove(membership.count(up), up.contains(node))
+                instanceof QuorumVerdict.Refused(var reason, var fix)) {
+            throw new LabException(
+                    LabException.Kind.REFUSED,
+                    "replacing %s now could cost the quorum. %s Instead: %s."
+                            .formatted(node.name(), reason, fix));
+        }
+    }
+
+    /**
+ * A lost machine has no daemon to stop; it is recreated later.
+ */
+    private void stop(NodeSpec node) throws InterruptedException {
+        try {
+            new StopAction(lab, progress, STOP_TIMEOUT).runOrKill(List.of(node));
+        } catch (MachineLostException _) {
+            progress.stage(node.name(), "its machine is gone");
+        }
+    }
+
+    private void rejoin(NodeSpec node, String cluster) throws InterruptedException {
+        lab.create(List.of(node), progress::note);
+        lab.wipe(node);
+        progress.stage(node.name(), "wiped");
+        lab.createJoining(node, cluster);
+        new StartAction(lab, progress, timeout).run(List.of(node));
+    }
+
+    /**
+ * The previously active members and the replaced node.
+ */
+    private static List<NodeSpec> members(LabStatus status, NodeSpec node) {
+        return status.reports().stream()
+                .filter(report -> report.isActive() || report.node().equals(node))
+                .map(NodeReport::node)
+                .toList();
+    }
+}

@@ -1,0 +1,135 @@
+package turtlelab.labctl.lab.action;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.labctl.lab.Ports;
+import turtlelab.labctl.lab.room.LoopbackAddresses;
+
+/**
+ * A block of 256 loopback addresses, reserved until closed. The owner listens on the first address, so two programs never choose the same block and a killed one releases it.
+ * @param prefix the first three octets, with a trailing dot
+ */
+record ReservedSubnet(String prefix, ServerSocket held) implements AutoCloseable {
+
+    private static final List<String> ALL =
+            IntStream.rangeClosed(60, 254).mapToObj("127.0.%d."::formatted).toList();
+
+    private static final int HOLDER = 1;
+    private static final int FIRST_NODE = 2;
+
+    /**
+ * Enough for the largest temporary lab plus one joining node.
+ */
+    private static final int LAST_NODE = 9;
+
+    /**
+ * Reserves a free subnet.
+ * @throws LabException if there is none
+ */
+    static ReservedSubnet reserve() {
+        return reserveFirst(ALL);
+    }
+
+    /**
+ * Reserves the first of these that is unreserved and has no listener on a node's ports.
+ */
+    static ReservedSubnet reserveFirst(List<String> prefixes) {
+        return reserveFirst(prefixes, LoopbackAddresses.ofThisMachine());
+    }
+
+    /**
+ * The same with these loopback addresses; macOS has none of them until they are configured.
+ */
+    static ReservedSubnet reserveFirst(List<String> prefixes, LoopbackAddresses loopback) {
+        var net = prefixes.stream().flatMap(prefix -> tryReserve(prefix).stream()).findFirst();
+        if (net.isEmpty()) {
+            loopback.check(addresses(prefixes.getFirst()));
+            throw none();
+        }
+        return net.get();
+    }
+
+    private static List<String> addresses(String prefix) {
+        return IntStream.rangeClosed(HOLDER, LAST_NODE).mapToObj(it -> prefix + it).toList();
+    }
+
+    private static LabException none() {
+        return new LabException(
+                LabException.Kind.CONFIGURATION,
+                ("no loopback network is free for a temporary lab: port %d or %d is in use on every address")
+                        .formatted(Ports.STANDARD.client(), Ports.STANDARD.peer()));
+    }
+
+    private static Optional<ReservedSubnet> tryReserve(String prefix) {
+        var held = listen(prefix + HOLDER, Ports.STANDARD.client());
+        if (held.isPresent() && !isFree(prefix)) {
+            close(held.get());
+            return Optional.empty();
+        }
+        return held.map(it -> new ReservedSubnet(prefix, it));
+    }
+
+    private static boolean isFree(String prefix) {
+        return IntStream.rangeClosed(FIRST_NODE, LAST_NODE)
+                .mapToObj(number -> prefix + number)
+                .allMatch(
+                        it ->
+                                canListen(it, Ports.STANDARD.client())
+                                        && canListen(it, Ports.STANDARD.peer()));
+    }
+
+    private static boolean canListen(String address, int port) {
+        var socket = listen(address, port);
+        socket.ifPresent(ReservedSubnet::close);
+        return socket.isPresent();
+    }
+
+    private static Optional<ServerSocket> listen(String address, int port) {
+        try {
+            var socket = new ServerSocket();
+            try {
+                socket.bind(new InetSocketAddress(InetAddress.ofLiteral(address), port));
+                return Optional.of(socket);
+            } catch (IOException _) { // in use
+                socket.close();
+                return Optional.empty();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void close(ServerSocket socket) {
+        try {
+            socket.close();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /**
+ * This many nodes on the subnet, numbered with the given name prefix.
+ */
+    List<NodeSpec> nodes(String namePrefix, int count) {
+        return IntStream.range(0, count)
+                .mapToObj(i -> node(namePrefix + (i + 1), prefix + (FIRST_NODE + i)))
+                .toList();
+    }
+
+    private static NodeSpec node(String name, String address) {
+        return new NodeSpec(name, address, address);
+    }
+
+    @Override
+    public void close() {
+        close(held);
+    }
+}

@@ -1,0 +1,116 @@
+package turtlelab.labctl.lab.action;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import turtlelab.drivers.api.Driver;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.machine.MachineDriver;
+import turtlelab.join.base.InParallel;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * An action that restores a snapshot into the data dirs of a new lab, which {@link UpAction} then starts. It restores all nodes or none: a node that started empty among restored ones would never notice.
+ */
+public final class RestoreAction {
+    private final LiveLab lab;
+    private final ProgressReporter progress;
+    private final List<NodeSpec> nodes;
+
+    public RestoreAction(LiveLab lab, ProgressReporter progress) {
+        this.lab = lab;
+        this.progress = progress;
+        this.nodes = lab.lab().nodes();
+    }
+
+    /**
+     * Makes a data dir for each node.
+     *
+     * @throws LabException when the lab has data already, or the file is refused
+     */
+    public void from(Path file) throws InterruptedException {
+        checkNew();
+        new LabPreflight(lab).check(nodes);
+        lab.prepare(progress::note);
+        var snapshot = new SnapshotTool(lab, file);
+        snapshot.check().forEach(progress::note);
+        var staging = lab.folder().path().resolve("restoring");
+        FileTree.remove(staging);
+        try {
+            InParallel.forEach(nodes, node -> restore(snapshot, node, staging));
+            if (lab.driver() instanceof MachineDriver machines) {
+                new UpAction(lab, progress, Duration.ZERO).provisionAll();
+                new DataUploader(machines, nodes, progress).upload(staging);
+            } else {
+                nodes.forEach(node -> move(staging.resolve(node.name()), data(node)));
+            }
+        } finally {
+            FileTree.remove(staging);
+            lab.folder().removeIfEmpty();
+        }
+    }
+
+    /** Whether a lab on this driver can begin with a snapshot. */
+    public static boolean isPossibleOn(Driver driver) {
+        return driver instanceof MachineDriver || !driver.hasInstalledDaemon();
+    }
+
+    private void checkNew() {
+        if (!isPossibleOn(lab.driver())) {
+            throw new LabException(
+                    LabException.Kind.CONFIGURATION,
+                    "--from is not possible on the driver %s; use local, netns or vagrant"
+                            .formatted(lab.driver().name()));
+        }
+        if (lab.driver() instanceof MachineDriver) {
+            return; // machines may exist before their first start; DataUploader checks them
+        }
+        if (lab.folder().isRecorded()) {
+            throw refused(
+                    "a lab exists here: remove it with `labctl down`, or take another --seat");
+        }
+        for (var node : nodes) {
+            if (Files.exists(data(node))) {
+                throw refused(data(node) + " exists: move it away");
+            }
+        }
+    }
+
+    private void restore(SnapshotTool snapshot, NodeSpec node, Path staging) {
+        progress.stage(node.name(), "restoring");
+        snapshot.restore(
+                List.of(
+                        "--name=" + node.name(),
+                        "--data-dir=" + staging.resolve(node.name()),
+                        "--initial-cluster="
+                                + BootstrapConfig.newCluster(lab.lab(), lab.driver()).cluster(),
+                        "--initial-cluster-token=" + lab.lab().token(),
+                        "--initial-advertise-peer-urls=" + lab.urls(node).peer()));
+    }
+
+    private Path data(NodeSpec node) {
+        return lab.driver().location(node).data();
+    }
+
+    private static void move(Path from, Path to) {
+        try {
+            Files.createDirectories(Objects.requireNonNull(to.getParent()));
+            Files.move(from, to);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    static LabException refused(String why) {
+        return new LabException(LabException.Kind.REFUSED, "--from creates a new lab, and " + why);
+    }
+}

@@ -1,0 +1,124 @@
+package turtlelab.labctl.lab.action;
+
+import java.time.Duration;
+import java.util.List;
+import turtlelab.drivers.api.DriverCapability;
+import turtlelab.drivers.api.MachineLostException;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.join.base.InParallel;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.render.ProgressReporter;
+
+/**
+ * An idempotent action that brings up a healthy cluster: preflight, prepare, record, create, provision, start. A first run that fails before any node is created leaves nothing behind.
+ */
+public final class UpAction {
+
+    private final LiveLab lab;
+    private final ProgressReporter progress;
+    private final Duration timeout;
+
+    /**
+ * Creates the action with this timeout for the start.
+ */
+    public UpAction(LiveLab lab, ProgressReporter progress, Duration timeout) {
+        this.lab = lab;
+        this.progress = progress;
+        this.timeout = timeout;
+    }
+
+    /**
+ * Creates and starts the whole lab; existing parts are left unchanged.
+ */
+    public void run() throws InterruptedException {
+        provisionAll();
+        start();
+    }
+
+    /**
+ * The same with relayed links for fault injection, if the driver has a relay.
+ */
+    public void run(RelayMode relayMode) throws InterruptedException {
+        provisionAll();
+        if (lab.driver().capabilities().contains(DriverCapability.RELAY)) {
+            lab.faultDaemon().setRelayMode(relayMode);
+        }
+        start();
+    }
+
+    /** Everything but the start. */
+    void provisionAll() throws InterruptedException {
+        if (lab.folder().recorded().isEmpty()) {
+            new LabPreflight(lab).check(lab.lab().nodes());
+        }
+        lab.prepare(progress::note);
+        boolean isFirst = !lab.folder().exists();
+        lab.folder().record(lab.lab());
+        var missing = isFirst ? createOrUndo() : create();
+        InParallel.forEach(missing, this::provision);
+    }
+
+    private void start() throws InterruptedException {
+        new StartAction(lab, progress, timeout).run(lab.lab().nodes());
+    }
+
+    /**
+ * Rolls back if the nodes cannot be created.
+ */
+    private List<NodeSpec> createOrUndo() throws InterruptedException {
+        try {
+            return create();
+        } catch (RuntimeException e) {
+            undo(e);
+            throw e;
+        }
+    }
+
+    /**
+ * Partly created machines stay recorded, so that the next run continues with them.
+ */
+    private void undo(RuntimeException cause) {
+        try {
+            if (!lab.driver().hasExternalNodes()) {
+                lab.destroy(lab.lab().nodes());
+                lab.folder().clear();
+            }
+        } catch (RuntimeException e) {
+            cause.addSuppressed(e);
+        }
+    }
+
+    private List<NodeSpec> create() throws InterruptedException {
+        var missing = missing();
+        if (!missing.isEmpty()) {
+            lab.create(missing, progress::note);
+            missing.forEach(node -> progress.stage(node.name(), "created"));
+        }
+        return missing;
+    }
+
+    /**
+ * The nodes that are unprovisioned or whose machines are unreachable.
+ */
+    private List<NodeSpec> missing() throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        var ready = InParallel.map(nodes, this::isReady);
+        return nodes.stream().filter(node -> !ready.get(nodes.indexOf(node))).toList();
+    }
+
+    private boolean isReady(NodeSpec node) {
+        try {
+            return lab.isProvisioned(node);
+        } catch (MachineLostException _) {
+            return false;
+        }
+    }
+
+    private void provision(NodeSpec node) {
+        lab.provision(node, BootstrapConfig.newCluster(lab.lab(), lab.driver()));
+        progress.stage(node.name(), "provisioned");
+    }
+}

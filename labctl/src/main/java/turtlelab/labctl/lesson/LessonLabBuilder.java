@@ -1,0 +1,154 @@
+package turtlelab.labctl.lesson;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+import turtlelab.classroom.lesson.LessonLine;
+import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.classroom.lesson.check.LessonPlaceholders;
+import turtlelab.classroom.lesson.progress.LessonProgress;
+import turtlelab.drivers.api.NodeSpec;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.base.InParallel;
+import turtlelab.labctl.client.KeyValueClient;
+import turtlelab.labctl.lab.BootstrapConfig;
+import turtlelab.labctl.lab.Engine;
+import turtlelab.labctl.lab.Lab;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LiveLab;
+import turtlelab.labctl.lab.RelayMode;
+import turtlelab.labctl.lab.room.LabPreflight;
+import turtlelab.labctl.setting.LabSettings;
+
+/**
+ * A builder of a lesson's start state. Its nodes are local processes with the default names; addresses, ports and heap come from the learner's lab file.
+ */
+record LessonLabBuilder(LessonHost host, LessonLineRunner runner, LessonProgress progress) {
+    private static final Duration TIMEOUT = Duration.ofMinutes(2);
+
+    /**
+ * Creates the start state; no lab may exist.
+ */
+    void build(LessonSetup lessonSetup) throws InterruptedException {
+        new LessonServices(host.folder()).start(lessonSetup);
+        runLines(lessonSetup.first());
+        if (lessonSetup.size() > 0) {
+            var lab = host.live(lab(lessonSetup));
+            provision(lab, lessonSetup);
+            if (lessonSetup.nodes() > 0) {
+                new turtlelab.labctl.lab.action.StartAction(lab, quiet(), TIMEOUT)
+                        .run(lab.lab().nodes().subList(0, lessonSetup.nodes()));
+            }
+            putKeys(lab, lessonSetup.keys());
+            if (lessonSetup.leader().isPresent()) {
+                transferLeadership(lessonSetup.leader().get());
+            }
+        }
+        runLines(lessonSetup.then());
+    }
+
+    private static turtlelab.labctl.render.ProgressReporter quiet() {
+        return turtlelab.labctl.render.ProgressReporter.silent();
+    }
+
+    private Lab lab(LessonSetup lessonSetup) {
+        var described = host.described();
+        var first = described.nodes().getFirst();
+        return described
+                .withDriver(LabFile.defaults().driver())
+                .withEngine(lessonSetup.needsEtcd() ? Engine.ETCD : Engine.TURTLED)
+                .withSettings(LabSettings.NONE)
+                .withTls(false)
+                .withNodes(List.of(new NodeSpec("turtle1", first.local(), first.vm())))
+                .withNodes(lessonSetup.size());
+    }
+
+    private void provision(LiveLab lab, LessonSetup lessonSetup) throws InterruptedException {
+        var nodes = lab.lab().nodes();
+        new LabPreflight(lab).check(nodes);
+        lab.prepare(host::showProgress);
+        lab.folder().record(lab.lab());
+        lab.folder().save(LessonChecker.OWNER_KEY, runner.lesson().name());
+        lab.create(nodes, host::showProgress);
+        lab.faultDaemon().setRelayMode(RelayMode.valueOf(lessonSetup.relay().toUpperCase(Locale.ROOT)));
+        var history = new ProgressStore(host.folder()).history().read();
+        var placeholders = runner.checker().names(runner.lesson(), LabObserver.outline(lab), history);
+        var initial =
+                nodes.stream().filter(it -> flags(lessonSetup, nodes.indexOf(it)).isEmpty()).toList();
+        InParallel.forEach(
+                nodes,
+                node ->
+                        lab.provision(
+                                node,
+                                initial.contains(node)
+                                        ? BootstrapConfig.newCluster(
+                                                lab.lab().withNodes(initial), lab.driver())
+                                        : fromFlags(flags(lessonSetup, nodes.indexOf(node)), placeholders)));
+    }
+
+    private static Map<String, String> flags(LessonSetup lessonSetup, int index) {
+        return index < lessonSetup.nodes() ? Map.of() : lessonSetup.waiting().get(index - lessonSetup.nodes());
+    }
+
+    private static BootstrapConfig fromFlags(Map<String, String> flags, LessonPlaceholders placeholders) {
+        var variables = new HashMap<String, String>();
+        flags.forEach(
+                (flag, value) ->
+                        variables.put(
+                                "ETCD_" + flag.toUpperCase(Locale.ROOT).replace('-', '_'),
+                                placeholders.expand(value)));
+        return BootstrapConfig.discovery(variables);
+    }
+
+    private void putKeys(LiveLab lab, Map<String, String> keys) throws InterruptedException {
+        var client = new KeyValueClient(lab.client(lab.lab().nodes().getFirst()));
+        for (var key : keys.entrySet()) {
+            BooleanSupplier put =
+                    () -> client.put(key.getKey(), key.getValue()).toOptional().isPresent();
+            if (!Deadline.in(LessonLineRunner.TIMEOUT, host.time()).await(LessonLineRunner.POLL_INTERVAL, put)) {
+                throw failed("the cluster does not accept the key " + key.getKey());
+            }
+        }
+    }
+
+    private void transferLeadership(String name) throws InterruptedException {
+        var deadline = Deadline.in(LessonLineRunner.TIMEOUT, host.time());
+        var state = runner.checker().observe(runner.lesson(), false);
+        while (!state.leader().equals(name) || !state.node(name).orElseThrow().isHealthy()) {
+            if (deadline.isOver()) {
+                throw failed(name + " does not become the leader");
+            }
+            var leader = state.node(state.leader());
+            var transferee = state.member(name);
+            if (leader.isPresent() && transferee.isPresent()) {
+                var at = leader.get().client();
+                var _ =
+                        host.run(
+                                List.of("ctl", "--endpoints", at, "move-leader", transferee.get().id()),
+                                "");
+            }
+            host.time().pause(LessonLineRunner.POLL_INTERVAL);
+            state = runner.checker().observe(runner.lesson(), false);
+        }
+    }
+
+    private void runLines(List<LessonLine> lines) throws InterruptedException {
+        for (var line : lines) {
+            var problem = runner.execute(line, progress);
+            if (problem.isPresent()) {
+                throw failed(problem.get());
+            }
+        }
+    }
+
+    private static LabException failed(String why) {
+        return new LabException(
+                LabException.Kind.UNAVAILABLE,
+                "the lesson's lab is not ready, since %s%n`labctl lesson reset` tries again."
+                        .formatted(why));
+    }
+}

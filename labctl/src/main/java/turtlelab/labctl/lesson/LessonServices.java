@@ -1,0 +1,113 @@
+package turtlelab.labctl.lesson;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import turtlelab.classroom.lesson.LessonSetup;
+import turtlelab.drivers.exec.ShellCommand;
+import turtlelab.drivers.exec.LabException;
+import turtlelab.drivers.exec.FileTree;
+import turtlelab.drivers.local.DetachedProcess;
+import turtlelab.join.base.Clock;
+import turtlelab.join.base.Deadline;
+import turtlelab.join.base.IoErrors;
+import turtlelab.labctl.lab.LabFile;
+import turtlelab.labctl.lab.LabFolder;
+import turtlelab.labctl.lab.Seat;
+import turtlelab.labctl.lab.background.ChildJvm;
+
+/**
+ * The name server and discovery service of a lesson. Each is a labctl process that {@code down} stops.
+ */
+record LessonServices(LabFolder folder) {
+    private static final String MAIN = "turtlelab.labctl.cli.Labctl";
+    private static final List<String> COMMANDS = List.of("dns", "discovery");
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(50);
+
+    static boolean isService(List<String> args) {
+        return COMMANDS.contains(args.getFirst()) && args.contains("serve");
+    }
+
+    /**
+ * Whether this command may need a service.
+ */
+    static boolean mayBeNeededBy(String commandName) {
+        return COMMANDS.stream().anyMatch(commandName::startsWith);
+    }
+
+    /** Starts those of this start state that do not run, and waits until they listen. */
+    void start(LessonSetup lessonSetup) throws InterruptedException {
+        for (var line : lessonSetup.serve()) {
+            var home = home(line.command());
+            if (daemon(home).process().isEmpty()) {
+                launch(home, line.args());
+            }
+        }
+    }
+
+    void stop() throws InterruptedException {
+        for (var commandName : COMMANDS) {
+            var daemon = daemon(home(commandName));
+            daemon.process()
+                    .flatMap(it -> ProcessHandle.of(it.pid()))
+                    .ifPresent(ProcessHandle::destroyForcibly);
+            var _ = Deadline.in(TIMEOUT, Clock.SYSTEM).await(POLL_INTERVAL, () -> daemon.process().isEmpty());
+        }
+        FileTree.remove(new ProgressStore(folder).services());
+    }
+
+    private void launch(Path home, List<String> args) throws InterruptedException {
+        FileTree.remove(home);
+        try {
+            Files.createDirectories(home);
+            // A lab file of its own, or it would take the learner's for its lab.
+            Files.writeString(home.resolve(LabFile.NAME), "");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        var daemon = daemon(home);
+        daemon.launch(List.of(), command(args));
+        var _ =
+                Deadline.in(TIMEOUT, Clock.SYSTEM)
+                        .await(POLL_INTERVAL, () -> listens(home) || daemon.process().isEmpty());
+        if (!listens(home)) {
+            throw new LabException(
+                    LabException.Kind.UNAVAILABLE,
+                    "`labctl %s` does not start: %s".formatted(String.join(" ", args), log(home)));
+        }
+    }
+
+    /** Both print their address first, alone on its line. */
+    private static boolean listens(Path home) {
+        return log(home).lines().anyMatch(it -> it.matches("\\S+:[0-9]+\\S*"));
+    }
+
+    private static String log(Path home) {
+        try {
+            return Files.readString(home.resolve("log")).strip();
+        } catch (IOException e) {
+            return IoErrors.describe(e);
+        }
+    }
+
+    private ShellCommand command(List<String> args) {
+        var seat = folder.seat().map(Seat::toString).orElse("");
+        var command = ChildJvm.command(MAIN, args);
+        var environment = new HashMap<>(command.environment());
+        environment.put(Seat.VARIABLE, seat);
+        return command.with(environment);
+    }
+
+    private Path home(String commandName) {
+        return new ProgressStore(folder).services().resolve(commandName);
+    }
+
+    private static DetachedProcess daemon(Path home) {
+        return new DetachedProcess(home, home.resolve("log"));
+    }
+}

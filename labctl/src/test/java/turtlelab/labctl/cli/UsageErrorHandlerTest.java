@@ -1,0 +1,66 @@
+package turtlelab.labctl.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import turtlelab.labctl.stage.LabctlRun;
+import turtlelab.labctl.stage.RecordingDriver;
+
+/**
+ * Tests of the usage errors that new users make.
+ */
+class UsageErrorHandlerTest {
+
+    @TempDir Path folder;
+    @AutoClose private final RecordingDriver driver = new RecordingDriver();
+
+    private LabctlRun labctl(String... args) {
+        return LabctlRun.labctl(folder, driver, args);
+    }
+
+    @Test
+    void anUnknownCommandIsReported() {
+        assertThat(labctl("frob").err())
+                .isEqualTo("labctl: there is no command 'frob'\nSee `labctl help`.\n");
+        assertThat(labctl("dns", "frob").err()).contains("labctl dns: there is no command 'frob'");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "stauts, status",
+        "list, status",
+        "ps, status",
+        "create, up",
+        "dwon, down",
+        "log, logs",
+        "member, ctl member",
+        "get, ctl get"
+    })
+    void aSynonymGetsASuggestion(String word, String command) {
+        var call = labctl(word);
+        assertThat(call.exitCode()).isEqualTo(1);
+        assertThat(call.err())
+                .startsWith("labctl: there is no command '%s'; did you".formatted(word))
+                .contains("did you mean `labctl " + command + "`?\n");
+        assertThat(labctl("help", word).err()).startsWith(call.err().lines().toList().getFirst());
+    }
+
+    @Test
+    void aMissingArgumentIsNamedWithAnExample() {
+        assertThat(labctl("kill").err())
+                .startsWith("labctl kill: NODE is missing, as in `labctl kill turtle2`\n");
+        assertThat(labctl("quorum").err()).contains("--members N is missing, as in `labctl quorum");
+        assertThat(labctl("dns").err()).startsWith("labctl dns: a command is missing: serve, ");
+    }
+
+    @Test
+    void extraArgumentsAndUnknownOptionsAreReported() {
+        assertThat(labctl("down", "now").err()).contains("labctl down: unexpected argument 'now'");
+        assertThat(labctl("down", "--tmeout=3").err()).contains("there is no option --tmeout=3");
+    }
+}

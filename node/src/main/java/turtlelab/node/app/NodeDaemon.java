@@ -1,0 +1,112 @@
+package turtlelab.node.app;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import turtlelab.node.app.supervisor.SystemdNotifier;
+import turtlelab.node.base.DiskErrors;
+import turtlelab.node.lab.LabControlServer;
+
+/**
+ * The process lifecycle of a node: start, wait, and shut down gracefully on a signal.
+ */
+final class NodeDaemon {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeDaemon.class);
+    private static final Duration SHUTDOWN_TIMEOUT = Duration.ofMillis(1900);
+    private static final int EXIT_FAILURE = 1;
+
+    private NodeDaemon() {}
+
+    /**
+ * Runs a node until it stops; returns the exit code.
+ */
+    static int run(NodeConfig config, List<String> warnings) {
+        warnings.forEach(LOG::warn);
+        logStartup(config);
+        var data = config.directories().data();
+        Node node;
+        try {
+            var lab = new LabControlServer(System.getenv());
+            node = Node.start(config, lab.time(), lab.disk());
+            lab.listenIn(data, node.inspector()::handle);
+        } catch (Exception e) {
+            if (e instanceof NodeStartException) {
+                LOG.error("{}", e.getMessage());
+            } else {
+                logFailure("this node cannot start", e, data);
+            }
+            return EXIT_FAILURE;
+        }
+        var notifier = SystemdNotifier.from(System.getenv());
+        Runtime.getRuntime()
+                .addShutdownHook(new Thread(() -> shutDown(node, notifier, data), "shutdown-hook"));
+        notifier.ready("serving clients on " + config.urls().listenClient());
+        switch (node.shutdownReason().join()) {
+            case FAILED -> Runtime.getRuntime().halt(EXIT_FAILURE);
+            case REMOVED -> LOG.info("exiting");
+        }
+        return EXIT_FAILURE;
+    }
+
+    /**
+ * Logs the stack trace only when a bug may be the cause.
+ */
+    private static void logFailure(String what, Exception failure, Path data) {
+        var diskError = DiskErrors.describe(failure, data);
+        if (diskError.isPresent()) {
+            LOG.error("{}: {}", what, diskError.get());
+            LOG.debug("{}", what, failure);
+        } else if (failure instanceof IOException) {
+            LOG.error("{}", failure.getMessage());
+        } else {
+            LOG.error("{}: internal error or machine failure", what, failure);
+        }
+    }
+
+    private static void logStartup(NodeConfig config) {
+        LOG.info(
+                "turtled {} (etcd API {}), name {}, data dir {}",
+                NodeVersion.own(),
+                NodeVersion.ETCD,
+                config.name(),
+                config.directories().data());
+        LOG.info(
+                "listening for peers on {}, for clients on {}, advertising {} and {}",
+                config.urls().listenPeer(),
+                config.urls().listenClient(),
+                config.bootstrap().advertisedPeerUrls(),
+                config.urls().advertiseClient());
+        config.security().warnings().forEach(LOG::warn);
+    }
+
+    /**
+ * SIGTERM: transfers leadership, then closes everything; a hanging disk cannot block the exit.
+ */
+    private static void shutDown(Node node, SystemdNotifier notifier, Path data) {
+        notifier.stopping();
+        var closing =
+                Thread.ofPlatform().daemon().name("closing").unstarted(() -> close(node, data));
+        closing.start();
+        try {
+            if (!closing.join(SHUTDOWN_TIMEOUT)) {
+                LOG.warn(
+                        "shutdown timed out; acknowledged writes are on disk, so exiting now");
+                Runtime.getRuntime().halt(EXIT_FAILURE);
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private static void close(Node node, Path data) {
+        try {
+            node.close();
+            LOG.info("stopped gracefully");
+        } catch (Exception e) {
+            logFailure("shutdown failed", e, data);
+        }
+    }
+}

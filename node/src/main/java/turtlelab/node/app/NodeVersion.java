@@ -1,0 +1,41 @@
+package turtlelab.node.app;
+
+import java.util.Locale;
+
+/**
+ * The version output: etcd's four lines, which tools parse, followed by turtled's.
+ */
+final class NodeVersion {
+    static final String ETCD = "3.4.23";
+
+    /**
+ * The version when running outside a jar.
+ */
+    private static final String UNPACKED = "development";
+
+    private NodeVersion() {}
+
+    /**
+ * The turtled version from the jar's manifest.
+ */
+    static String own() {
+        var version = NodeVersion.class.getPackage().getImplementationVersion();
+        return version == null ? UNPACKED : version;
+    }
+
+    static String text() {
+        return """
+        etcd Version: %s
+        Git SHA: Not provided (this is turtled, which speaks etcd's API)
+        Go Version: none (Java %s)
+        Go OS/Arch: %s/%s
+        turtled Version: %s
+        """
+                .formatted(
+                        ETCD,
+                        Runtime.version(),
+                        System.getProperty("os.name", "unknown").toLowerCase(Locale.ROOT),
+                        System.getProperty("os.arch", "unknown"),
+                        own());
+    }
+}

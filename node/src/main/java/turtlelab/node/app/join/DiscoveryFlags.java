@@ -1,0 +1,145 @@
+package turtlelab.node.app.join;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import turtlelab.join.auto.AutoClusterState;
+import turtlelab.join.cluster.MemberHttp;
+import turtlelab.join.elastic.JoinRequest;
+import turtlelab.join.elastic.JoinStrategy;
+import turtlelab.join.registry.DiscoveryUrl;
+import turtlelab.join.srv.DnsJavaResolver;
+import turtlelab.join.srv.SrvCluster;
+import turtlelab.join.tls.Tls;
+import turtlelab.node.app.flags.ConfigException;
+import turtlelab.node.app.flags.GoDurationParser;
+import turtlelab.node.app.flags.FlagSettings;
+import turtlelab.node.discovery.DiscoveryMethod;
+
+/**
+ * A parser for the flags that select how a node discovers the initial members; at most one is set.
+ */
+public final class DiscoveryFlags {
+    private static final int MAX_MEMBERS = 99;
+    private static final int MAX_PORT = 65_535;
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(2);
+
+    private DiscoveryFlags() {}
+
+    /**
+ * Parses the discovery method.
+ * @throws ConfigException when the flags conflict
+ */
+    public static DiscoveryMethod read(FlagSettings settings) throws ConfigException {
+        checkNameServer(settings);
+        var source = source(settings);
+        if (!settings.text("join-strategy").isEmpty()) {
+            return elastic(
+                    settings,
+                    source.orElseThrow(
+                            () ->
+                                    ConfigException.refused(
+                                            "--join-strategy needs --discovery, --discovery-srv or --seeds to find the members")));
+        }
+        if (source.isPresent()) {
+            return source.get();
+        }
+        if (settings.number("discovery-srv-expect") > 0) {
+            throw ConfigException.refused(
+                    "--discovery-srv-expect without --discovery-srv: name the domain");
+        }
+        return new DiscoveryMethod.StaticList();
+    }
+
+    private static Optional<DiscoveryMethod.Dynamic> source(FlagSettings settings) throws ConfigException {
+        if (!settings.text("discovery").isEmpty()) {
+            return Optional.of(new DiscoveryMethod.ServiceUrl(service(settings)));
+        }
+        if (settings.isGiven("discovery-endpoints") || settings.isGiven("discovery-token")) {
+            return Optional.of(keys(settings));
+        }
+        if (!settings.text("discovery-srv").isEmpty()) {
+            return Optional.of(dns(settings));
+        }
+        var seeds = clientUrls(settings, "seeds");
+        return seeds.isEmpty() ? Optional.empty() : Optional.of(new DiscoveryMethod.Seeds(seeds));
+    }
+
+    private static List<String> clientUrls(FlagSettings settings, String flag) throws ConfigException {
+        var urls =
+                AutoClusterState.urls(settings.text(flag)).stream()
+                        .map(url -> url.contains("://") ? url : "http://" + url)
+                        .toList();
+        var secure = urls.stream().filter(Tls::isHttps).findFirst();
+        if (secure.isPresent()) {
+            throw ConfigException.refused(
+                    "--%s %s: %s".formatted(flag, secure.get(), MemberHttp.NO_TLS));
+        }
+        return urls;
+    }
+
+    private static DiscoveryMethod.V3Keys keys(FlagSettings settings) throws ConfigException {
+        var endpoints = clientUrls(settings, "discovery-endpoints");
+        var token = settings.text("discovery-token");
+        if (endpoints.isEmpty() || !token.matches("[^/\\s]+")) {
+            throw ConfigException.refused(
+                    "--discovery-endpoints and --discovery-token go together: client URLs of a running cluster, and a token without a slash");
+        }
+        return new DiscoveryMethod.V3Keys(endpoints, token);
+    }
+
+    private static DiscoveryMethod elastic(FlagSettings settings, DiscoveryMethod.Dynamic source)
+            throws ConfigException {
+        var text = settings.text("join-strategy");
+        var strategy =
+                JoinStrategy.parse(text)
+                        .orElseThrow(() -> ConfigException.refused(JoinStrategy.invalid(text)));
+        var size = settings.text("cluster-size");
+        if (!size.matches("-1|[0-9]{1,3}")) {
+            throw ConfigException.refused("--cluster-size " + size + ": use -1, 0, or 1 to 999");
+        }
+        var deadAfter = GoDurationParser.parse(settings.text("dead-after")).orElse(Duration.ZERO);
+        return new DiscoveryMethod.Elastic(
+                source,
+                new JoinRequest.Options(strategy, settings.bool("join-learner"), false),
+                new JoinRequest.Limits(
+                        Integer.parseInt(size),
+                        (int) Math.min(settings.number("client-port"), MAX_PORT),
+                        deadAfter,
+                        PROBE_TIMEOUT));
+    }
+
+    private static void checkNameServer(FlagSettings settings) throws ConfigException {
+        var server = settings.text("dns-server");
+        try {
+            if (!server.isEmpty()) {
+                DnsJavaResolver.server(server);
+            }
+        } catch (IllegalArgumentException e) {
+            throw ConfigException.refused("--dns-server: " + e.getMessage());
+        }
+    }
+
+    private static DiscoveryUrl service(FlagSettings settings) throws ConfigException {
+        try {
+            return DiscoveryUrl.parse(settings.text("discovery"));
+        } catch (IllegalArgumentException e) {
+            throw ConfigException.refused(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private static DiscoveryMethod.DnsSrv dns(FlagSettings settings) throws ConfigException {
+        var expected = settings.number("discovery-srv-expect");
+        if (expected > MAX_MEMBERS) {
+            throw ConfigException.refused("--discovery-srv-expect: use 1 to " + MAX_MEMBERS);
+        }
+        var limit = GoDurationParser.parse(settings.text("discovery-srv-timeout"));
+        return new DiscoveryMethod.DnsSrv(
+                new SrvCluster.Query(
+                        settings.text("discovery-srv"),
+                        settings.text("discovery-srv-name"),
+                        settings.text("name"),
+                        settings.urls("initial-advertise-peer-urls").texts()),
+                new DiscoveryMethod.DnsWait((int) expected, limit.orElse(Duration.ZERO)));
+    }
+}

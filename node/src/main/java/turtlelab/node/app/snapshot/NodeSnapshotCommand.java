@@ -1,0 +1,110 @@
+package turtlelab.node.app.snapshot;
+
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import turtlelab.node.snapshot.ChecksumPolicy;
+import turtlelab.node.snapshot.SnapshotFile;
+
+/**
+ * The commands {@code turtled snapshot status FILE} and {@code turtled snapshot restore FILE [flags]}. They are in the node, since only it knows the data dir and snapshot formats; {@code labctl ctl snapshot} runs them.
+ */
+public final class NodeSnapshotCommand {
+    private static final int FAILED = 1;
+    private static final int BAD_USAGE = 2;
+    private static final String USAGE =
+            """
+            Usage: turtled snapshot status FILE
+                   turtled snapshot restore FILE [flags]
+
+            FILE is a snapshot of turtled or of etcd 3.4 to 3.6, or the member/snap/db of a stopped
+            etcd.
+
+            status prints what the file holds, as one line of JSON. restore makes the data dir of
+            one member of a new cluster out of it; run it once for each member of the list, with
+            the same file and its own --name.
+
+              --name 'default'
+              --initial-cluster 'default=http://localhost:2380'
+              --initial-cluster-token 'etcd-cluster'
+              --initial-advertise-peer-urls 'http://localhost:2380'
+              --data-dir 'NAME.etcd'
+              --wal-dir ''
+              --skip-hash-check        for a file without a checksum, such as member/snap/db
+              --bump-revision N        begin N revisions later, so that no revision that a client
+                                       has seen comes again
+              --mark-compacted         cancel watches from before the restore, so that their
+                                       clients read again
+
+            Example: turtled snapshot restore backup.db --name a --bump-revision 1000000000 \\
+                       --mark-compacted --initial-cluster a=http://a:2380 \\
+                       --initial-advertise-peer-urls http://a:2380
+            """;
+
+    private final PrintStream out;
+    private final PrintStream err;
+
+    public NodeSnapshotCommand(PrintStream out, PrintStream err) {
+        this.out = out;
+        this.err = err;
+    }
+
+    /** The exit code. */
+    public int run(List<String> args) {
+        if (args.size() < 2 || args.contains("--help")) {
+            (args.contains("--help") ? out : err).print(USAGE);
+            return args.contains("--help") ? 0 : BAD_USAGE;
+        }
+        var file = Path.of(args.get(1));
+        try {
+            switch (args.getFirst()) {
+                case "status" -> status(file);
+                case "restore" -> restore(file, args.subList(2, args.size()));
+                default -> {
+                    err.print(USAGE);
+                    return BAD_USAGE;
+                }
+            }
+            return 0;
+        } catch (IllegalArgumentException e) {
+            err.println("Error: " + e.getMessage());
+            return BAD_USAGE;
+        } catch (IOException e) {
+            err.println("Error: " + e.getMessage());
+            return FAILED;
+        }
+    }
+
+    private void status(Path path) throws IOException {
+        try (var file = SnapshotFile.open(path, ChecksumPolicy.IF_PRESENT)) {
+            var found = file.summary();
+            out.println(
+                    "{\"hash\":%d,\"revision\":%d,\"totalKey\":%d,\"totalSize\":%d}"
+                            .formatted(
+                                    found.hash(),
+                                    found.revision(),
+                                    found.entries(),
+                                    found.bytes()));
+            warn(file.warnings());
+        }
+    }
+
+    private void warn(List<String> warnings) {
+        warnings.forEach(warning -> err.println("Warning: " + warning));
+    }
+
+    private void restore(Path snapshot, List<String> args) throws IOException {
+        var flags = RestoreFlags.parse(args);
+        var restored = new SnapshotRestorer(flags).from(snapshot);
+        warn(restored.warnings());
+        err.println(
+                "restored snapshot %s at revision %d into %s, as member %s of the new cluster %s"
+                        .formatted(
+                                snapshot,
+                                restored.revision(),
+                                flags.dataDir(),
+                                restored.identity().member(),
+                                restored.identity().cluster()));
+    }
+}

@@ -1,0 +1,106 @@
+package turtlelab.node.auth;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import turtlelab.join.base.Json;
+import turtlelab.node.base.Bytes;
+import turtlelab.node.base.TimeSource;
+import turtlelab.node.state.StateView;
+import turtlelab.node.state.auth.AuthInfo;
+
+/**
+ * A provider of JSON Web Tokens. The node's flag selects the algorithm, never the token.
+ */
+public final class JwtTokens implements TokenProvider {
+    private static final int MAX_CACHED = 10_000;
+    private final JwtSignMethod method;
+    private final Duration ttl;
+    private final TimeSource time;
+
+    /**
+ * A cache by token digest: verifying a signature takes longer than a put.
+ */
+    private final Map<Bytes, Claims> verified = new ConcurrentHashMap<>();
+
+    private record Claims(AuthInfo authInfo, long expirySeconds) {}
+
+    public JwtTokens(JwtSignMethod method, Duration ttl, TimeSource time) {
+        this.method = method;
+        this.ttl = ttl;
+        this.time = time;
+    }
+
+    /** Empty on a member that has only the public key. */
+    public Optional<String> issue(String user, long revision) {
+        long expiry = time.now().plus(ttl).getEpochSecond();
+        var text =
+                part(Map.of("alg", method.name(), "typ", "JWT"))
+                        + "."
+                        + part(Map.of("username", user, "revision", revision, "exp", expiry));
+        return method.sign(text.getBytes(UTF_8)).map(it -> text + "." + encoded(it));
+    }
+
+    private static String part(Map<String, ?> fields) {
+        return encoded(Json.write(new TreeMap<>(fields)).getBytes(UTF_8));
+    }
+
+    private static String encoded(byte[] bytes) {
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
+    }
+
+    @Override
+    public Optional<AuthInfo> authenticate(String token) {
+        if (verified.size() > MAX_CACHED) {
+            verified.clear();
+        }
+        return Optional.ofNullable(
+                        verified.computeIfAbsent(
+                                SimpleTokens.digest(token), _ -> claims(token).orElse(null)))
+                .filter(it -> time.now().getEpochSecond() <= it.expirySeconds())
+                .map(Claims::authInfo);
+    }
+
+    @Override
+    public boolean mayBeAhead(String token, StateView state) {
+        var accounts = state.accounts();
+        return authenticate(token).filter(it -> it.revision() > accounts.revision()).isPresent();
+    }
+
+    private Optional<Claims> claims(String token) {
+        var parts = token.split("[.]", -1);
+        try {
+            boolean isValid =
+                    parts.length == 3
+                            && method.verify(
+                                    (parts[0] + "." + parts[1]).getBytes(UTF_8),
+                                    Base64.getUrlDecoder().decode(parts[2]))
+                            && json(parts[0]).path("alg").asText().equals(method.name());
+            return isValid ? claims(json(parts[1])) : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        }
+    }
+
+    private static Optional<Claims> claims(JsonNode json) {
+        var user = json.path("username");
+        var revision = json.path("revision");
+        var expiry = json.path("exp");
+        return user.isTextual() && revision.isNumber() && expiry.isNumber()
+                ? Optional.of(
+                        new Claims(
+                                new AuthInfo(AuthInfo.Method.JWT, user.asText(), revision.asLong()),
+                                expiry.asLong()))
+                : Optional.empty();
+    }
+
+    private static JsonNode json(String part) {
+        return Json.read(new String(Base64.getUrlDecoder().decode(part), UTF_8));
+    }
+}

@@ -1,0 +1,14 @@
+package turtlelab.node.base.work;
+
+/**
+ * A task that runs periodically until it is closed.
+ */
+public interface PeriodicTask extends AutoCloseable {
+    /**
+ * Runs it now instead of at the next interval.
+ */
+    void wake();
+
+    @Override
+    void close();
+}

@@ -1,0 +1,240 @@
+package turtlelab.node.consensus.raft;
+
+import java.util.List;
+import java.util.random.RandomGenerator;
+import turtlelab.node.base.DataLossException;
+import turtlelab.node.base.MemberId;
+import turtlelab.node.consensus.RaftEntry;
+import turtlelab.node.consensus.EntryKind;
+import turtlelab.node.consensus.HardState;
+import turtlelab.node.consensus.Membership;
+import turtlelab.node.consensus.Peer;
+import turtlelab.node.consensus.RaftSnapshotMeta;
+import turtlelab.node.consensus.raft.log.LogWindow;
+import turtlelab.node.consensus.raft.log.UnstableLog;
+import turtlelab.node.consensus.raft.tally.ElectionTimer;
+
+/**
+ * The state shared by all Raft roles: term, vote, log, commit and applied index, membership.
+ */
+final class RaftState {
+    final RaftConfig config;
+    final RaftRules rules;
+    final LogWindow log;
+    final UnstableLog unstable;
+    final ReadyBuilder out;
+    final ElectionTimer timer;
+
+    private long term;
+    private MemberId vote;
+    private MemberId leader = MemberId.NONE;
+    private long commit;
+    private long applied;
+    private long applying;
+    private Membership membership;
+    private List<MemberId> voters;
+    private long lastRequest;
+
+    RaftState(RaftConfig config, RaftRules rules, RandomGenerator random, RaftInitialState start) {
+        this.config = config;
+        this.rules = rules;
+        this.out = new ReadyBuilder(rules, this::termIsOnDisk);
+        this.timer = new ElectionTimer(config.electionTicks(), config.heartbeatTicks(), random);
+        this.log = new LogWindow(start.start());
+        start.entries().forEach(log::append);
+        this.unstable = new UnstableLog(start.hardState(), log.lastIndex());
+        this.term = start.hardState().term();
+        this.vote = start.hardState().vote();
+        this.applied = start.applied().position().index();
+        this.applying = applied;
+        long written = Math.min(start.hardState().commit(), log.lastIndex());
+        this.commit = rules.committedAtStart(log, Math.max(applied, written));
+        this.membership = start.applied().membership();
+        this.voters = votersOf(membership);
+        this.lastRequest = random.nextLong();
+    }
+
+    MemberId self() {
+        return config.self();
+    }
+
+    long term() {
+        return term;
+    }
+
+    MemberId vote() {
+        return vote;
+    }
+
+    MemberId leader() {
+        return leader;
+    }
+
+    long commit() {
+        return commit;
+    }
+
+    long applied() {
+        return applied;
+    }
+
+    Membership membership() {
+        return membership;
+    }
+
+    /** Members that count in the quorum, ascending. */
+    List<MemberId> voters() {
+        return voters;
+    }
+
+    HardState hardState() {
+        return rules.toPersist(new HardState(term, vote, commit));
+    }
+
+    /**
+ * Whether the current term is durable.
+ */
+    boolean termIsOnDisk() {
+        return unstable.onDisk().term() == term;
+    }
+
+    /**
+ * Whether the current vote is durable.
+ */
+    boolean voteIsOnDisk() {
+        return termIsOnDisk() && unstable.onDisk().vote().equals(hardState().vote());
+    }
+
+    /**
+ * Returns a request ID that is unique for this member, also across restarts.
+ */
+    long nextRequest() {
+        return ++lastRequest;
+    }
+
+    void enterTerm(long newTerm) {
+        if (newTerm != term) {
+            term = newTerm;
+            vote = MemberId.NONE;
+        }
+        leader = MemberId.NONE;
+    }
+
+    void voteFor(MemberId candidate) {
+        vote = candidate;
+    }
+
+    void leader(MemberId known) {
+        leader = known;
+    }
+
+    void append(RaftEntry entry) {
+        log.append(entry);
+        if (entry.kind() == EntryKind.MEMBERSHIP) {
+            setMembership(rules.onAppend(membership, entry));
+        }
+    }
+
+    /** Replaces the log from the first entry on. */
+    void replace(List<RaftEntry> entries) {
+        long first = entries.getFirst().index();
+        if (first <= log.lastIndex()) {
+            rules.checkNotCommitted(first, commit);
+            log.truncateFrom(first);
+            unstable.truncateFrom(first);
+        }
+        entries.forEach(this::append);
+    }
+
+    void commitTo(long index) {
+        if (index > log.lastIndex()) {
+            throw new DataLossException(
+                    "entry %d is committed, but the log ends at %d: entries were lost"
+                            .formatted(index, log.lastIndex()));
+        }
+        commit = Math.max(commit, index);
+    }
+
+    void applied(long upTo, Membership now) {
+        applied = Math.max(applied, upTo);
+        setMembership(now);
+    }
+
+    /**
+ * Advances to an installed snapshot. The log is kept if it matches the snapshot's position.
+ */
+    void installed(RaftSnapshotMeta snapshot) {
+        if (snapshot.index() > applied) {
+            applied = snapshot.index();
+            applying = Math.max(applying, applied);
+            setMembership(rules.membershipOf(snapshot, membership));
+        }
+        if (snapshot.index() > commit) {
+            if (!log.matches(snapshot.position())) {
+                log.restart(snapshot.position());
+                unstable.restart(snapshot.position());
+            }
+            commit = snapshot.index();
+        }
+    }
+
+    /**
+ * Returns the next committed, locally durable entries to apply.
+ */
+    List<RaftEntry> takeCommitted() {
+        long limit = applied + config.limits().unappliedEntries();
+        long to = Math.min(Math.min(commit, unstable.persisted()), limit);
+        if (to <= applying) {
+            return List.of();
+        }
+        var entries = log.slice(applying + 1, to, Long.MAX_VALUE);
+        applying = to;
+        return entries;
+    }
+
+    /**
+ * Whether the log window is full until more entries are applied. New entries are then dropped, and the leader resends them.
+ */
+    boolean isFull() {
+        return applied < commit && log.bytes() > config.limits().heldBytes();
+    }
+
+    /**
+ * Drops applied entries beyond {@code times} the amount retained for slow followers.
+ */
+    void trim(int times) {
+        var limits = config.limits();
+        long upTo = Math.min(applied, log.lastIndex()) - (long) times * limits.retainedEntries();
+        if (upTo > log.start().index()) {
+            log.truncatePrefix(upTo);
+        }
+        while (log.bytes() > (long) times * limits.retainedBytes()
+                && log.start().index() < Math.min(applied, log.lastIndex())) {
+            log.truncatePrefix(log.start().index() + 1);
+        }
+    }
+
+    /** A voter may campaign unless a committed change still waits to be applied (rule 5). */
+    boolean mayCampaign() {
+        if (!voters.contains(self())) {
+            return false;
+        }
+        for (long index = applied + 1; index <= commit; index++) {
+            if (log.get(index).kind() == EntryKind.MEMBERSHIP) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void setMembership(Membership now) {
+        if (!now.equals(membership)) {
+            membership = now;
+            voters = votersOf(now);
+        }
+    }
+
+    private List<MemberId> votersOf(Membership of) {
+        return of.peers().stream().filter(rules::countsInQuorum).map(Peer::id).toList();
+    }
+}

@@ -1,0 +1,10 @@
+package turtlelab.node.front;
+
+/**
+ * The result of matching a connection's first bytes against one protocol.
+ */
+public enum ProtocolMatch {
+    YES,
+    NO,
+    NEED_MORE
+}

@@ -1,0 +1,6 @@
+package turtlelab.node.front;
+
+/**
+ * A protocol matcher and the server for that protocol. The first matching route gets the connection.
+ */
+public record ProtocolRoute(ProtocolMatcher matcher, ConnectionReceiver receiver) {}

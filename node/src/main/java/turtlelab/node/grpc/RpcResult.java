@@ -1,0 +1,47 @@
+package turtlelab.node.grpc;
+
+import java.util.function.Function;
+import turtlelab.node.grpc.room.MemoryReservation;
+import turtlelab.node.replica.Outcome;
+import turtlelab.node.state.Rejection;
+import turtlelab.node.state.ApplyResult;
+
+/**
+ * The result of a call: a response message or an etcd error.
+ */
+public sealed interface RpcResult<A> {
+    /**
+ * A response.
+ * @param reservation its memory, reserved until it is sent or discarded
+ */
+    record Ok<A>(A message, MemoryReservation reservation) implements RpcResult<A> {}
+
+    /**
+ * A rejection or an indeterminate outcome, depending on the error.
+ */
+    record Failed<A>(EtcdError error) implements RpcResult<A> {}
+
+    /**
+ * Converts a command's outcome to a response or an error.
+ */
+    static <A> RpcResult<A> of(Outcome outcome, Function<Outcome.Applied, A> message) {
+        return switch (outcome) {
+            case Outcome.Applied(ApplyResult.Refused(var rejection), _, _) -> refused(rejection);
+            case Outcome.Applied applied -> ok(message.apply(applied));
+            case Outcome.NotApplied(var reason) -> failed(EtcdError.of(reason));
+            case Outcome.Unknown(var reason) -> failed(EtcdError.of(reason));
+        };
+    }
+
+    static <A> RpcResult<A> ok(A message) {
+        return new Ok<>(message, MemoryReservation.NONE);
+    }
+
+    static <A> RpcResult<A> failed(EtcdError error) {
+        return new Failed<>(error);
+    }
+
+    static <A> RpcResult<A> refused(Rejection rejection) {
+        return new Failed<>(EtcdError.of(rejection));
+    }
+}

@@ -1,0 +1,277 @@
+package turtlelab.node.http.gateway;
+
+import com.google.protobuf.Message;
+import io.grpc.Status;
+import io.javalin.config.JettyConfig;
+import io.javalin.config.RoutesConfig;
+import io.javalin.http.Context;
+import io.javalin.http.Handler;
+import io.javalin.http.HandlerType;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.RpcResult;
+import turtlelab.node.grpc.RequestLimits;
+import turtlelab.node.grpc.Rpc;
+import turtlelab.node.grpc.V3Api;
+import turtlelab.node.grpc.room.MemoryReservation;
+import turtlelab.node.http.GoHttpErrors;
+import turtlelab.node.http.gateway.socket.JsonResponseWriter;
+import turtlelab.node.http.gateway.socket.WebSocketCall;
+import turtlelab.node.http.gateway.socket.WebSocketRoutes;
+
+/**
+ * The JSON gateway: the v3 gRPC calls over HTTP, under every prefix that etcd releases have used. Requests block on virtual threads, with a timeout.
+ */
+public final class JsonGateway {
+    /**
+ * Responses of more bytes are written directly instead of being buffered.
+ */
+    private static final int MAX_BUFFERED = 64 * 1024;
+
+    private static final List<String> PREFIXES = List.of("/v3", "/v3beta", "/v3alpha");
+
+    /**
+ * Lease calls that etcd also serves under their 3.1 paths.
+ */
+    private static final Set<String> ALSO_BELOW_KV =
+            Set.of("/lease/revoke", "/lease/timetolive", "/lease/leases");
+
+    private final V3Api api;
+    private final RequestLimits limits;
+    private final Duration timeout;
+    private final List<HandlerType> methods;
+    private final Set<String> streams = new HashSet<>();
+
+    /**
+ * Creates the gateway.
+ * @param timeout the response timeout; longer than the replica's own deadline
+ * @param methods all HTTP methods
+ */
+    public JsonGateway(V3Api api, RequestLimits limits, Duration timeout, List<HandlerType> methods) {
+        this.api = api;
+        this.limits = limits;
+        this.timeout = timeout;
+        this.methods = methods;
+        for (var prefix : PREFIXES) {
+            api.streaming().forEach(call -> streams.add(prefix + call.path()));
+        }
+    }
+
+    /**
+ * Registers one route per prefix and method. Routes per call would number a thousand, take a tenth of the startup time and be searched linearly for each request.
+ */
+    public void addTo(RoutesConfig routes) {
+        var calls = calls();
+        for (var prefix : PREFIXES) {
+            for (var method : methods) {
+                routes.addHttpHandler(method, prefix + "/*", request -> serve(request, calls));
+            }
+        }
+    }
+
+    /**
+ * The handlers by path. As in etcd, a trailing slash does not match.
+ */
+    private Map<String, Handler> calls() {
+        var calls = new HashMap<String, Handler>();
+        for (var prefix : PREFIXES) {
+            for (var call : api.unary()) {
+                Handler unary = request -> serve(request, call);
+                calls.put(prefix + call.path(), unary);
+                if (ALSO_BELOW_KV.contains(call.path())) {
+                    calls.put(prefix + "/kv" + call.path(), unary);
+                }
+            }
+            for (var call : api.streaming()) {
+                calls.put(prefix + call.path(), new StreamRoute<>(call)::serve);
+            }
+        }
+        return Map.copyOf(calls);
+    }
+
+    private static void serve(Context request, Map<String, Handler> calls) throws Exception {
+        var call = calls.get(request.path());
+        if (call == null) {
+            GoHttpErrors.error(request, 404, "Not Found");
+        } else if (!request.method().equals(HandlerType.POST)) {
+            GoHttpErrors.error(request, 405, "Method Not Allowed");
+        } else {
+            call.handle(request);
+        }
+    }
+
+    /**
+ * Registers the same calls for WebSocket clients.
+ */
+    public void addTo(JettyConfig jetty) {
+        var sockets = new WebSocketRoutes(RequestStream.MAX_REQUEST_BYTES);
+        for (var prefix : PREFIXES) {
+            for (var call : api.unary()) {
+                sockets.add(prefix + call.path(), once(call));
+                if (ALSO_BELOW_KV.contains(call.path())) {
+                    sockets.add(prefix + "/kv" + call.path(), once(call));
+                }
+            }
+            for (var call : api.streaming()) {
+                sockets.add(prefix + call.path(), JsonStreamCall.ofMessages(call)::serve);
+            }
+        }
+        jetty.modifyServletContextHandler(sockets::addTo);
+    }
+
+    /**
+ * Responds to the first request only.
+ */
+    private <Q extends Message, A extends Message> WebSocketCall once(Rpc<Q, A> call) {
+        return (body, headers, responses) -> {
+            try {
+                var request = new RequestStream<>(body, call.method()).next();
+                if (request.isPresent()) {
+                    respond(responses, await(call, request.get(), headers, OptionalLong.empty()));
+                }
+            } catch (BadJsonException e) {
+                fail(responses, Status.Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+            }
+        };
+    }
+
+    private static <A extends Message> void respond(JsonResponseWriter responses, RpcResult<A> rpcResult)
+            throws IOException, InterruptedException {
+        switch (rpcResult) {
+            case RpcResult.Ok<A>(var message, var reservation) -> {
+                try (reservation) {
+                    if (tryReserveForText(message, reservation)) {
+                        responses.write(JsonResponse.of(message));
+                    } else {
+                        var full = EtcdError.ANSWER_TOO_LARGE;
+                        fail(responses, full.code(), full.text());
+                    }
+                }
+            }
+            case RpcResult.Failed<A>(var error) -> fail(responses, error.code(), error.text());
+        }
+    }
+
+    private static void fail(JsonResponseWriter responses, Status.Code code, String text)
+            throws IOException, InterruptedException {
+        responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
+    }
+
+    /**
+ * Whether a path is a streaming call, whose body may last hours and is read incrementally.
+ */
+    public boolean isStream(String path) {
+        return streams.contains(path);
+    }
+
+    private <Q extends Message, A extends Message> void serve(Context request, Rpc<Q, A> call)
+            throws IOException, InterruptedException {
+        int maxBytes = 2 * limits.maxMessageBytes();
+        byte[] body = request.req().getInputStream().readNBytes(maxBytes + 1);
+        if (body.length > maxBytes) {
+            tooLarge(request, body.length);
+            return;
+        }
+        try {
+            var limit = GrpcTimeout.nanos(request.header(GrpcTimeout.HEADER));
+            var message = JsonRequest.read(body, call.method());
+            if (message.getSerializedSize() > limits.maxMessageBytes()) {
+                tooLarge(request, message.getSerializedSize());
+            } else {
+                respond(request, await(call, message, request.headerMap(), limit));
+            }
+        } catch (BadJsonException e) {
+            fail(request, Status.Code.INVALID_ARGUMENT, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+ * Invokes the call and waits for its reply.
+ * @param limit the client's timeout in nanoseconds, capped at the gateway's
+ */
+    private <Q extends Message, A extends Message> RpcResult<A> await(
+            Rpc<Q, A> call, Q message, Map<String, String> headers, OptionalLong limit)
+            throws InterruptedException {
+        long nanos = Math.min(limit.orElse(Long.MAX_VALUE), timeout.toNanos());
+        if (nanos < GrpcTimeout.MIN_NANOS) {
+            return RpcResult.failed(EtcdError.DEADLINE_EXCEEDED);
+        }
+        var response = call.invoke(message, GrpcHeaders.of(headers));
+        try {
+            return response.get(nanos, TimeUnit.NANOSECONDS);
+        } catch (TimeoutException _) {
+            var _ = response.thenAccept(JsonGateway::drop);
+            return RpcResult.failed(
+                    nanos < timeout.toNanos() ? EtcdError.DEADLINE_EXCEEDED : EtcdError.TIMED_OUT);
+        } catch (ExecutionException e) {
+            throw new IllegalStateException("a call's future never fails", e);
+        }
+    }
+
+    private static <A extends Message> void respond(Context request, RpcResult<A> rpcResult)
+            throws IOException {
+        switch (rpcResult) {
+            case RpcResult.Ok<A>(var message, var reservation) -> {
+                try (reservation) {
+                    writeResponse(request, message, reservation);
+                }
+            }
+            case RpcResult.Failed<A>(var error) -> fail(request, error.code(), error.text());
+        }
+    }
+
+    private static void writeResponse(Context request, Message message, MemoryReservation reservation) throws IOException {
+        if (!tryReserveForText(message, reservation)) {
+            var full = EtcdError.ANSWER_TOO_LARGE;
+            fail(request, full.code(), full.text());
+            return;
+        }
+        var text = JsonResponse.of(message).getBytes(StandardCharsets.UTF_8);
+        request.header("Grpc-Metadata-Content-Type", "application/grpc")
+                .contentType("application/json");
+        if (text.length <= MAX_BUFFERED) {
+            request.result(text);
+        } else {
+            request.res().setContentLength(text.length);
+            request.res().getOutputStream().write(text); // Keeps the reservation until written.
+        }
+    }
+
+    /**
+ * The JSON text is in memory twice, and is a third longer than the message.
+ */
+    private static boolean tryReserveForText(Message message, MemoryReservation reservation) {
+        return reservation.tryReserve(2L * message.getSerializedSize());
+    }
+
+    private static <A> void drop(RpcResult<A> late) {
+        if (late instanceof RpcResult.Ok<A>(_, var reservation)) {
+            reservation.close();
+        }
+    }
+
+    private void tooLarge(Context request, int size) {
+        var text = "grpc: received message larger than max (%d vs. %d)";
+        fail(
+                request,
+                Status.Code.RESOURCE_EXHAUSTED,
+                String.format(text, size, limits.maxMessageBytes()));
+    }
+
+    private static void fail(Context request, Status.Code code, String text) {
+        request.status(JsonResponse.httpStatus(code))
+                .contentType("application/json")
+                .result(JsonResponse.error(code, text).getBytes(StandardCharsets.UTF_8));
+    }
+}

@@ -1,0 +1,156 @@
+package turtlelab.node.http.gateway;
+
+import com.google.protobuf.Message;
+import io.grpc.MethodDescriptor;
+import io.grpc.Status;
+import java.io.IOException;
+import java.io.InputStream;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import turtlelab.node.grpc.EtcdError;
+import turtlelab.node.grpc.stream.StreamListener;
+import turtlelab.node.grpc.stream.StreamingRpc;
+import turtlelab.node.http.gateway.socket.JsonResponseWriter;
+
+/**
+ * A streaming call in JSON, independent of the transport. One virtual thread writes and another reads; the socket provides backpressure in both directions.
+ */
+final class JsonStreamCall<Q extends Message, A> {
+    private static final Logger LOG = LoggerFactory.getLogger(JsonStreamCall.class);
+
+    /**
+ * How often an idle stream checks whether its client is still connected.
+ */
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+    private final StreamingRpc<Q, A> rpc;
+    private final boolean isUnary;
+    private final boolean isOneBody;
+
+    private JsonStreamCall(StreamingRpc<Q, A> rpc, boolean isOneBody) {
+        this.rpc = rpc;
+        this.isUnary = rpc.method().getType() == MethodDescriptor.MethodType.UNARY;
+        this.isOneBody = isOneBody;
+    }
+
+    /**
+ * A call whose requests arrive in one body. For a unary call the whole body is the request.
+ */
+    static <Q extends Message, A> JsonStreamCall<Q, A> ofBody(StreamingRpc<Q, A> rpc) {
+        return new JsonStreamCall<>(rpc, true);
+    }
+
+    /**
+ * A call whose requests arrive as an open-ended sequence of messages.
+ */
+    static <Q extends Message, A> JsonStreamCall<Q, A> ofMessages(StreamingRpc<Q, A> rpc) {
+        return new JsonStreamCall<>(rpc, false);
+    }
+
+    /** Serves one call to its end. */
+    void serve(InputStream body, Map<String, String> headers, JsonResponseWriter responses)
+            throws IOException, InterruptedException {
+        try {
+            var limit = GrpcTimeout.nanos(headers);
+            runCall(body, headers, responses, limit);
+        } catch (BadJsonException e) { // Only a bad header; body errors are handled separately.
+            var code = Status.Code.INVALID_ARGUMENT;
+            var text = String.valueOf(e.getMessage());
+            responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
+        }
+    }
+
+    private void runCall(
+            InputStream body, Map<String, String> headers, JsonResponseWriter responses, OptionalLong limit)
+            throws IOException, InterruptedException {
+        var requests = new RequestStream<Q>(body, rpc.method());
+        try {
+            var first = isUnary && isOneBody ? Optional.of(requests.only()) : requests.next();
+            var queue = new ResponseQueue<A>(response -> rpc.toMessage().apply(response).getSerializedSize());
+            var opened = rpc.open(queue, GrpcHeaders.of(headers));
+            var call = new SynchronizedListener<>(opened);
+            var end = endAfter(limit, opened);
+            try (var reader = new StreamRequestReader<>(requests, call, queue)) {
+                first.ifPresent(call::request);
+                reader.start(first.isPresent());
+                write(new WriteContext<>(responses, reader, call, queue));
+            } finally {
+                end.complete(null);
+                call.closed();
+            }
+        } catch (BadJsonException e) {
+            reject(responses, String.valueOf(e.getMessage()));
+        }
+    }
+
+    /**
+ * Fails the call at the client's deadline. Complete the future to cancel the timer.
+ */
+    private static CompletableFuture<Void> endAfter(OptionalLong limit, StreamListener<?> call) {
+        var end = new CompletableFuture<Void>();
+        if (limit.isPresent()) {
+            long nanos = Math.max(limit.getAsLong(), 1);
+            var _ =
+                    end.orTimeout(nanos, TimeUnit.NANOSECONDS)
+                            .exceptionally(
+                                    _ -> {
+                                        call.unreadable(EtcdError.DEADLINE_EXCEEDED);
+                                        return null;
+                                    });
+        }
+        return end;
+    }
+
+    private record WriteContext<Q, A>(
+            JsonResponseWriter responses, StreamRequestReader<?> reader, StreamListener<Q> call, ResponseQueue<A> queue) {}
+
+    private void write(WriteContext<Q, A> context) throws InterruptedException {
+        try {
+            while (writeNext(context)) {
+                if (context.queue.isReady()) {
+                    context.call.ready();
+                }
+            }
+        } catch (IOException e) {
+            LOG.debug("the client of {} disconnected", rpc.path(), e);
+        }
+    }
+
+    /** Writes what comes next; false after the end. */
+    private boolean writeNext(WriteContext<Q, A> context) throws IOException, InterruptedException {
+        return switch (context.queue.take(POLL_INTERVAL)) {
+            case ResponseQueue.Next.Response<A>(var response) -> {
+                var message = rpc.toMessage().apply(response);
+                context.responses.write(isUnary ? JsonResponse.of(message) : JsonResponse.line(message));
+                yield true;
+            }
+            case ResponseQueue.Next.Failure<A>(var error) -> {
+                context.responses.fail(
+                        JsonResponse.httpStatus(error.code()),
+                        isUnary
+                                ? JsonResponse.error(error.code(), error.text())
+                                : JsonResponse.lastLine(error));
+                yield false;
+            }
+            case ResponseQueue.Next.End<A>() -> false;
+            case ResponseQueue.Next.Idle<A>() -> !context.responses.isDisconnected(context.reader.isDone());
+        };
+    }
+
+    /**
+ * As in etcd, a malformed request of a client stream has the status UNKNOWN.
+ */
+    private void reject(JsonResponseWriter responses, String text) throws IOException, InterruptedException {
+        var code =
+                rpc.method().getType().clientSendsOneMessage()
+                        ? Status.Code.INVALID_ARGUMENT
+                        : Status.Code.UNKNOWN;
+        responses.fail(JsonResponse.httpStatus(code), JsonResponse.error(code, text));
+    }
+}

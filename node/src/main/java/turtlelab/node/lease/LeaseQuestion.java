@@ -1,6 +1,0 @@
-package turtlelab.node.lease;
-
-/**
- * A request for the remaining TTL of a lease, and optionally its keys.
- */
-public record LeaseQuestion(long id, boolean keys) {}

@@ -1,0 +1,36 @@
+package turtlelab.node.tls;
+
+import java.util.List;
+import turtlelab.join.tls.TlsFiles;
+
+/**
+ * The TLS flags of one port.
+ * @param clientCertAuth a client certificate is required, and its common name is the user
+ * @param autoTls the node generates a self-signed certificate and trusts those of its peers
+ */
+public record PortTlsConfig(
+        TlsFiles files,
+        boolean clientCertAuth,
+        boolean autoTls,
+        ClientCertPolicy certPolicy,
+        CipherSuites suites,
+        TlsVersions versions) {
+    static final PortTlsConfig NONE =
+            new PortTlsConfig(
+                    TlsFiles.NONE,
+                    false,
+                    false,
+                    new ClientCertPolicy("", "", "", false),
+                    new CipherSuites(List.of()),
+                    TlsVersions.ALL);
+
+    /**
+ * A name restriction also requires one, since it would otherwise have no effect.
+ */
+    boolean requiresClientCert() {
+        return clientCertAuth
+                || !files.caFile().isEmpty()
+                || !certPolicy.commonName().isEmpty()
+                || !certPolicy.host().isEmpty();
+    }
+}

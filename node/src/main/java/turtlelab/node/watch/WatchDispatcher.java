@@ -1,0 +1,287 @@
+package turtlelab.node.watch;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Consumer;
+import turtlelab.node.state.kv.KvView;
+
+/**
+ * A dispatcher that creates and cancels this member's watches and sends them their events. It has no thread of its own; {@link WatchHub} drives it.
+ */
+final class WatchDispatcher implements UnsyncedWatchers.Listener {
+    private final KvView kv;
+    private final WatchIndex index = new WatchIndex();
+    private final EventMatcher matcher;
+    private final UnsyncedWatchers unsynced;
+    private final ProgressTimer timer;
+    private final Set<WatchStream> streams = new HashSet<>();
+    private final List<WatchStream> awaitingProgress = new ArrayList<>();
+    private final WatchEventCounts events;
+    private final long maxBytes;
+    private int watches;
+
+    /**
+ * The bytes in use of the memory budget for watches.
+ */
+    private long bytes;
+
+    /**
+ * Synced watches have received everything up to this revision.
+ */
+    private long syncedTo;
+
+    /**
+ * Creates a dispatcher without streams.
+ * @param events the counters for all streams
+ * @param maxBytes the memory budget for watches
+ */
+    WatchDispatcher(KvView kv, ProgressTimer timer, WatchEventCounts events, long maxBytes) {
+        this.maxBytes = maxBytes;
+        this.kv = kv;
+        this.timer = timer;
+        this.events = events;
+        this.matcher = new EventMatcher(kv);
+        this.unsynced = new UnsyncedWatchers(kv, matcher);
+        this.syncedTo = kv.revision();
+    }
+
+    /**
+ * Handles a stream's pending requests and state changes.
+ */
+    void process(WatchStream stream) {
+        if (stream.isClosed()) {
+            close(stream);
+            return;
+        }
+        streams.add(stream);
+        stream.flush();
+        for (var request = stream.nextRequest(); request != null; request = stream.nextRequest()) {
+            switch (request) {
+                case WatchStreamRequest.Create wanted -> create(stream, wanted);
+                case WatchStreamRequest.Cancel(var id) -> cancel(stream, id);
+                case WatchStreamRequest.Progress() -> requestProgress(stream);
+                case WatchStreamRequest.Forbidden(var rejection) ->
+                        stream.respond(new WatchStreamResponse.Forbidden(rejection, kv.revision()));
+                case WatchStreamRequest.Empty() -> {}
+            }
+        }
+        stream.flush();
+        unsynced.schedule(stream);
+    }
+
+    /**
+ * Sends a bounded batch of newly published events.
+ */
+    void sendNewEvents() {
+        var newest = kv.revision();
+        if (index.size() == 0) {
+            syncedTo = newest;
+            return;
+        }
+        if (syncedTo >= newest) {
+            return;
+        }
+        var history = kv.history(syncedTo + 1, newest, index::isWatched);
+        if (history.isCompacted()) {
+            skipTo(kv.compactedRevision());
+        } else {
+            matcher.deliver(history, index, this::send);
+            syncedTo = history.upTo();
+        }
+    }
+
+    /**
+ * Advances lagging watches by one bounded step.
+ */
+    void syncLagging() {
+        unsynced.step(syncedTo, this);
+    }
+
+    /**
+ * Answers the progress requests of streams that have caught up.
+ */
+    void sendRequestedProgress() {
+        awaitingProgress.removeIf(
+                stream -> {
+                    if (stream.isClosed()) {
+                        return true;
+                    }
+                    if (stream.laggingCount > 0 || syncedTo < stream.progressRevision) {
+                        return false;
+                    }
+                    stream.progressRevision = 0;
+                    stream.respond(new WatchStreamResponse.Progress(WatchStreamResponse.ALL, syncedTo));
+                    return true;
+                });
+    }
+
+    /**
+ * Sends progress notifications to the idle watches of streams that are due.
+ */
+    void notifyProgress() {
+        timer.fireDue(this::notifyProgress);
+    }
+
+    boolean hasWork() {
+        return unsynced.hasWork() || (index.size() > 0 && syncedTo < kv.revision());
+    }
+
+    WatchStats stats() {
+        return new WatchStats(watches, streams.size(), unsynced.lagging(), events.waiting().sum());
+    }
+
+    @Override
+    public void synced(KvWatch watch) {
+        index.add(watch);
+    }
+
+    @Override
+    public void compacted(KvWatch watch) {
+        unregister(watch);
+        updateIds(watch.stream.compacted, ids -> ids.add(watch.id));
+        watch.stream.respond(new WatchStreamResponse.Compacted(watch.id, kv.compactedRevision()));
+    }
+
+    /**
+ * A negative start means "from now on", unless there has been a compaction.
+ */
+    private boolean isFromNowOn(long start) {
+        return start == 0 || (start < 0 && kv.compactedRevision() <= 0);
+    }
+
+    private void create(WatchStream stream, WatchStreamRequest.Create wanted) {
+        var revision = kv.revision();
+        if (wanted.range().isEmpty()) {
+            refuse(stream, WatchStreamResponse.Reason.EMPTY_RANGE, revision);
+            return;
+        }
+        if (wanted.id() != 0 && stream.isTaken(wanted.id())) {
+            refuse(stream, WatchStreamResponse.Reason.DUPLICATE_ID, revision);
+            return;
+        }
+        if (bytes + KvWatch.estimatedSize(wanted.range()) > maxBytes) {
+            refuse(stream, WatchStreamResponse.Reason.TOO_MANY, revision);
+            return;
+        }
+        var id = wanted.id() == 0 ? stream.freeId() : wanted.id();
+        var next = isFromNowOn(wanted.start()) ? revision + 1 : wanted.start();
+        var watch = new KvWatch(stream, id, wanted, next);
+        stream.watches.put(id, watch);
+        count(watch, 1);
+        stream.respond(new WatchStreamResponse.Created(id, revision));
+        if (watch.options.progress()) {
+            stream.progressWatches++;
+            timer.add(stream);
+        }
+        if (next > syncedTo) {
+            index.add(watch);
+        } else {
+            unsynced.add(watch);
+        }
+    }
+
+    private static void refuse(WatchStream stream, WatchStreamResponse.Reason reason, long revision) {
+        stream.respond(new WatchStreamResponse.Refused(reason, revision));
+    }
+
+    private void cancel(WatchStream stream, long id) {
+        if (!stream.isTaken(id)) {
+            return;
+        }
+        var watch = stream.watches.get(id);
+        if (watch == null) {
+            updateIds(stream.compacted, ids -> ids.remove(id));
+        } else {
+            unindex(watch);
+            unregister(watch);
+        }
+        stream.respond(new WatchStreamResponse.Canceled(id, kv.revision()));
+    }
+
+    private void updateIds(CompactedIds ids, Consumer<CompactedIds> change) {
+        bytes -= ids.estimatedSize();
+        change.accept(ids);
+        bytes += ids.estimatedSize();
+    }
+
+    /**
+ * Pending progress requests are coalesced.
+ */
+    private void requestProgress(WatchStream stream) {
+        if (stream.progressRevision == 0) {
+            awaitingProgress.add(stream);
+        }
+        stream.progressRevision = kv.revision();
+    }
+
+    private void close(WatchStream stream) {
+        for (var watch : stream.watches.values()) {
+            unindex(watch);
+            count(watch, -1);
+        }
+        stream.watches.clear();
+        updateIds(stream.compacted, CompactedIds::clear);
+        stream.discard();
+        stream.progressWatches = 0;
+        streams.remove(stream);
+    }
+
+    private void count(KvWatch watch, int delta) {
+        watches += delta;
+        bytes += delta * KvWatch.estimatedSize(watch.range);
+    }
+
+    private void unindex(KvWatch watch) {
+        if (watch.lagging) {
+            unsynced.remove(watch);
+        } else {
+            index.remove(watch);
+        }
+    }
+
+    private void unregister(KvWatch watch) {
+        watch.stream.watches.remove(watch.id);
+        count(watch, -1);
+        if (watch.options.progress()) {
+            watch.stream.progressWatches--;
+        }
+    }
+
+    private void send(KvWatch watch, EventBatch batch) {
+        if (watch.stream.hasCapacity()) {
+            watch.send(batch);
+        } else {
+            index.remove(watch);
+            watch.next = batch.events().getFirst().kv().modRevision();
+            unsynced.add(watch);
+        }
+    }
+
+    /**
+ * Skips compacted revisions, after a snapshot install or a very long pause.
+ */
+    private void skipTo(long compacted) {
+        for (var stream : List.copyOf(streams)) {
+            for (var watch : List.copyOf(stream.watches.values())) {
+                if (!watch.lagging && Math.max(watch.next, syncedTo + 1) < compacted) {
+                    index.remove(watch);
+                    compacted(watch);
+                }
+            }
+        }
+        syncedTo = compacted - 1;
+    }
+
+    private void notifyProgress(WatchStream stream) {
+        for (var watch : stream.watches.values()) {
+            if (watch.options.progress()) {
+                if (watch.idle && !watch.lagging && stream.isWritable()) {
+                    stream.respond(new WatchStreamResponse.Progress(watch.id, syncedTo));
+                }
+                watch.idle = true;
+            }
+        }
+    }
+}

@@ -1,0 +1,17 @@
+package turtlelab.node.watch;
+
+import java.util.concurrent.atomic.LongAdder;
+
+/**
+ * Event counters of all streams. Thread-safe.
+ * @param waiting queued for their clients
+ * @param sent sent since startup, counted once per watch
+ */
+record WatchEventCounts(LongAdder waiting, LongAdder sent) {
+    /**
+ * Creates counters at zero.
+ */
+    WatchEventCounts() {
+        this(new LongAdder(), new LongAdder());
+    }
+}

@@ -1,0 +1,12 @@
+package turtlelab.node.house;
+
+import java.util.List;
+
+/**
+ * A rule that checks one file.
+ */
+@FunctionalInterface
+interface FileRule {
+
+    List<RuleViolation> check(SourceFile source);
+}
